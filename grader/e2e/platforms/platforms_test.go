@@ -37,7 +37,7 @@ func TestPlatforms(t *testing.T) { runScripts(t, "testdata") }
 
 // TestEarlierFormats runs a transcript on the real results of each earlier format, in the folder results.
 func TestEarlierFormats(t *testing.T) {
-	for format, dir := range map[string]string{"1": "", "2": "", "3": "", "4": "/adjusted"} {
+	for format, dir := range map[string]string{"1": "", "2": "", "3": "", "4": "/adjusted", "5": "/waived"} {
 		t.Run(format, func(t *testing.T) {
 			runScriptsWith(t, "testdata/formats"+dir, map[string]string{"results": "testdata/formats/" + format})
 		})

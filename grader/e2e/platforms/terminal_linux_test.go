@@ -1,6 +1,7 @@
 package platforms
 
 import (
+	"bufio"
 	"io"
 	"os"
 	"os/exec"
@@ -41,5 +42,44 @@ func TestQuestionOnATerminal(t *testing.T) {
 		if !strings.Contains(printed, "nothing was imported or entered") || (err == nil) != isYes || isFilled != isYes {
 			t.Errorf("after %q, the cell is filled: %v; error %v:\n%s", typed, isFilled, err, printed)
 		}
+	}
+}
+
+// The instructor corrects an amount while the question about it waits, and then says yes.
+func TestAmountIsCorrectedAtItsQuestion(t *testing.T) {
+	t.Parallel()
+	const headings = "student,action,amount,reason\n"
+	dir := gradertest.Tree{
+		"class/ann/ill.txt": "", "book.csv": "id,lab\nann,\n", "results/adjustments.csv": headings + "ann,set,10,\n",
+	}.Write(t, t.TempDir())
+	gradertest.ReadTree(t, "testdata/course").Write(t, dir+"/features")
+
+	class := func(flags string) *exec.Cmd {
+		cmd := exec.Command("/proc/self/exe", strings.Fields("class --unsafe --features features class "+flags)...)
+		cmd.Dir = dir
+		return cmd
+	}
+	if printed, err := class("").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, printed)
+	}
+
+	keyboard, terminal := gradertest.OpenTerminal(t)
+	cmd := class("--gradebook book.csv --id id --grade lab --max 20")
+	cmd.Stdin, cmd.Stderr = terminal, terminal
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	terminal.Close()
+
+	question, _ := bufio.NewReader(keyboard).ReadString('?')
+	os.WriteFile(dir+"/results/adjustments.csv", []byte(headings+"ann,set,5,\n"), 0o600)
+	keyboard.WriteString("yes\n")
+	io.Copy(io.Discard, keyboard)
+
+	if err := cmd.Wait(); err != nil || !strings.Contains(question, "on the new scale too?") {
+		t.Fatal(err, question)
+	}
+	if got := gradertest.ReadFile(t, dir+"/results/gradebook.csv"); got != "id,lab\nann,5\n" {
+		t.Errorf("got %q", got)
 	}
 }

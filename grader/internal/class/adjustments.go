@@ -22,11 +22,14 @@ func (r *Run) setRegister() error {
 	}
 
 	class := gradebook.Class{
-		Uploads: r.Manifest.all(), Absent: map[string]bool{},
+		Uploads: r.Manifest.all(), Absent: map[string]bool{}, Before: map[string]string{},
 		Book: r.book, History: r.history.Gradebook, Points: r.Manifest.Points.total(), Layout: layout,
 	}
 	for _, u := range r.Manifest.Absent {
 		class.Absent[u.Name] = true
+	}
+	for _, u := range r.earlierUploads() {
+		class.Before[u.Name] = u.Checksum
 	}
 	if r.register, err = gradebook.NewRegister(class, adjustments); err != nil {
 		return fmt.Errorf("%s: %w", r.path(adjustmentsFile), err)

@@ -108,15 +108,29 @@ func (s Store) checkShard(shard Shard) error {
 	return nil
 }
 
-// checkGradebook returns an error if the history is that of another gradebook.
+// checkGradebook returns an error if the history is that of another gradebook, or if the run lacks the one
+// that earlier runs have had. Without its cells, no page could state a student's score.
 func (r *Run) checkGradebook() error {
-	if r.book == nil {
+	if r.book == nil && r.hasHadGradebook() {
+		return fmt.Errorf("%s has been graded with a gradebook, so each run needs one: download it again, and add "+
+			"--gradebook FILE. To grade without one, choose another folder with --out", r.Dir)
+	} else if r.book == nil {
 		return nil
+	}
+
+	if err := r.book.CheckForm(r.history.Gradebook); err != nil {
+		return fmt.Errorf("in %s, %w", r.Dir, err)
 	}
 	if err := r.book.CheckHistory(r.history.Gradebook); err != nil {
 		return fmt.Errorf("%s has other results: %w. %s", r.Dir, err, ownFolderAdvice)
 	}
 	return nil
+}
+
+// hasHadGradebook reports whether an earlier run has filled a gradebook. The manifest knows that too, in case
+// the history is lost.
+func (r *Run) hasHadGradebook() bool {
+	return len(r.history.Gradebook.Rows) > 0 || r.earlierUploads() != nil && r.Flags().Gradebook().Maximum != 0
 }
 
 // checkSeed returns an error if the earlier results have another seed.
@@ -199,11 +213,8 @@ func (r *Run) checkClass() error {
 	switch {
 	case 2*shared >= min(len(earlier), len(m.Uploads)):
 		return nil
-	case hasHistory && r.book != nil, !hasHistory && 2*len(m.Uploads) <= len(earlier):
+	case hasHistory, 2*len(m.Uploads) <= len(earlier):
 		return nil
-	case hasHistory:
-		return fmt.Errorf("%s has other results: they are of other students than this export. "+
-			"For late work, add --gradebook. %s", r.Dir, ownFolderAdvice)
 	}
 	return fmt.Errorf("%s has other results: they are of other students than this export. "+
 		"For late work, take the export of the whole class. %s", r.Dir, ownFolderAdvice)

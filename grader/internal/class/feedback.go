@@ -24,14 +24,13 @@ func takesFeedback(m Manifest) bool {
 }
 
 // saveFeedback writes a zip file of the students' pages, under the names that their platform
-// expects, and records in the summary whose page is left out. A withheld student gets none. A
-// student of an earlier export gets one only if it may have changed, since Canvas would add another comment.
+// expects, and records in the summary whose page is left out. A student who is withheld or has left gets none.
 func (p *Plan) saveFeedback(class *summary.Class) error {
 	class.Feedback = &summary.Feedback{}
 	return save(p.run, summary.FeedbackFile, func(w io.Writer, entries []summary.Entry) error {
 		archive := zip.NewWriter(w)
 		for _, u := range entries {
-			if p.scores.StandingOf(u.Name).HasWithheld || u.IsAbsent && !p.scores.MayHaveChanged(u.Name) {
+			if standing := p.scores.StandingOf(u.Name); standing.HasWithheld || standing.HasLeft {
 				continue
 			}
 
@@ -43,6 +42,9 @@ func (p *Plan) saveFeedback(class *summary.Class) error {
 				return err
 			}
 
+			if !p.scores.GiveBack(u.Name, page) {
+				continue
+			}
 			if u.NeedsZippedPage() {
 				if page, err = zipPage(page); err != nil {
 					return err

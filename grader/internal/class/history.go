@@ -11,6 +11,7 @@ import (
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/class/summary"
 	"muster/grader/internal/text"
 )
 
@@ -47,7 +48,7 @@ func (s Store) readHistory() (history, error) {
 	return h, nil
 }
 
-// parseHistory reads a history of any format. content is nil if there is no file, as after a run of an earlier
+// parseHistory reads a history of any format. content is nil if the file is lost, or after a run of an earlier
 // format without a gradebook. The history then has what the other results show.
 func (s Store) parseHistory(content []byte) (history, error) {
 	var h history
@@ -56,22 +57,36 @@ func (s Store) parseHistory(content []byte) (history, error) {
 			return h, err
 		}
 	}
-	if h.Format == 0 && s.earlier != nil {
-		return s.convertHistory(content)
+	if s.earlier == nil {
+		return h, nil
 	}
+
+	file, _ := os.ReadFile(s.path(summary.GradebookFile)) // The instructor may have moved it.
+	if h.Format == 0 {
+		var err error
+		if h, err = s.convertHistory(content, file); err != nil {
+			return h, err
+		}
+	}
+
+	h.Gradebook = h.Gradebook.Complete(s.earlier.Points.total(), file)
+	hasHadHistory := s.earlier.Format == format || s.Flags().Gradebook().Maximum != 0
+	h.Gradebook.IsLost = content == nil && s.earlier.Shard == Whole && hasHadHistory
 	return h, nil
 }
 
-func (p *Plan) writeHistory() error { return saveJSON(p.run.path(historyFile), p.nextHistory()) }
-
-// nextHistory returns the history after this run.
-func (p *Plan) nextHistory() history {
+// writeHistory writes the history after this run, with the given one of the scores. A shard has none.
+func (p *Plan) writeHistory(scores gradebook.History) error {
 	r := p.run
+	if r.Manifest.Shard != Whole {
+		return nil
+	}
+
 	next := history{
 		Format:    format,
 		Origins:   union(r.history.Origins, r.originOf(r.Manifest)),
 		Courses:   union(r.history.Courses, append(p.doubtfulCourses(), r.Manifest.PublicCourse)...),
-		Gradebook: p.scores.History,
+		Gradebook: scores,
 	}
 
 	now := versionsOf(r.Manifest.all())
@@ -84,7 +99,7 @@ func (p *Plan) nextHistory() history {
 	next.Replaced = slices.DeleteFunc(next.Replaced, func(v version) bool { return now[v.Student] == v })
 	slices.SortFunc(next.Replaced, compareVersions)
 	next.Replaced = slices.Compact(next.Replaced)
-	return next
+	return saveJSON(r.path(historyFile), next)
 }
 
 // union returns the distinct texts of both lists, sorted, and without "".

@@ -157,7 +157,8 @@ func (r *Run) announce(name string, content []byte) error {
 }
 
 // save writes a file of the store, and notes it in the journal. It turns a panic in write into an error.
-// After an error it removes the file, so that an older version cannot be mistaken for the new one.
+// After an error it removes the file, so that an older version cannot be mistaken for the new one. A record
+// stays, since its key tells its version, and its upload may not be at hand to grade it again.
 func save[T any](r *Run, name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
 	err := panics.Try(func() error { return write(&content, v) })
@@ -170,7 +171,7 @@ func save[T any](r *Run, name string, write func(io.Writer, T) error, v T) error
 		err = saveBytes(r.path(name), content.Bytes()) // This waits for the disk.
 	}
 
-	if err != nil {
+	if _, isRecord := any(v).(record); err != nil && !isRecord {
 		os.Remove(r.path(name))
 	}
 	return err

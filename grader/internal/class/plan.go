@@ -21,8 +21,12 @@ type Plan struct {
 }
 
 // Plan decides the score of everybody in the store, with or without an upload in this export. It writes
-// nothing.
+// nothing. It reads the adjustments anew, since the instructor may have edited them at a question.
 func (r *Run) Plan(allowed gradebook.Permissions) (*Plan, error) {
+	if err := r.setRegister(); err != nil {
+		return nil, err
+	}
+
 	var mu sync.Mutex
 	p, grades := &Plan{run: r}, map[string]gradebook.Grade{}
 	err := r.forEachRecord(func(u export.Upload, stored record) error {

@@ -43,7 +43,10 @@ func (p *Plan) Publish(appeal func(upload string) string) (*summary.Class, error
 		return nil, err
 	}
 	class.Appeal, class.Backup = appeal, backup
-	return class, errors.Join(p.writeClass(class), r.finish())
+	if err = p.writeClass(class); err == nil {
+		err = p.writeHistory(p.scores.Finished())
+	}
+	return class, errors.Join(err, r.finish())
 }
 
 // begin writes the history and the manifest, and removes the files of earlier runs that this run does not
@@ -51,9 +54,9 @@ func (p *Plan) Publish(appeal func(upload string) string) (*summary.Class, error
 // to import has scores that the history lacks.
 func (p *Plan) begin() error {
 	r := p.run
-	steps := []func() error{r.markUnfinished, r.writeJournal}
+	steps := []func() error{r.markUnfinished, r.writeJournal, func() error { return p.writeHistory(p.scores.History) }}
 	if r.Manifest.Shard == Whole {
-		steps = append(steps, p.writeHistory, r.createAdjustments)
+		steps = append(steps, r.createAdjustments)
 	}
 	for _, step := range append(steps, r.writeManifest, r.writeSeed) {
 		if err := step(); err != nil {
@@ -73,16 +76,12 @@ func (p *Plan) begin() error {
 	return nil
 }
 
-// oldFiles returns the names of the files that begin removes. They are all Muster's own, and three
+// oldFiles returns the names of the files that begin removes. They are all Muster's own, and two
 // kinds of those are kept. The summary is kept, so that the next summary can be compared with it.
-// A student's files are kept if the student's record is valid for this run. Finally, a run without a
-// gradebook keeps the filled one.
+// A student's files are kept if the student's record is valid for this run.
 func (r *Run) oldFiles() []string {
 	m, own := r.Manifest, maps.Clone(r.journal.own)
 	delete(own, summaryFile)
-	if r.book == nil {
-		delete(own, summary.GradebookFile)
-	}
 	for _, u := range m.all() {
 		if stored, _ := r.anyRecord(u.Name); stored.Key == m.Keys[u.Name] {
 			for _, name := range filesOf(u.Name) {
@@ -118,8 +117,12 @@ func (p *Plan) writeStudent(u export.Upload, r record) error {
 	if standing.HasWithheld {
 		writePage, writeNote = report.WriteWithheldHTML, report.WriteWithheldNote
 	}
+
+	// The heading of a page names the student. A note names the upload, in a sentence about what was graded.
+	page := shown
+	page.Submission = p.run.register.NameOf(u.Name)
 	err := errors.Join(
-		p.run.saveReport(fileOf(u.Name, ".html"), writePage, &shown),
+		p.run.saveReport(fileOf(u.Name, ".html"), writePage, &page),
 		p.run.saveReport(fileOf(u.Name, ".md"), writeNote, &shown))
 	if err != nil {
 		r.GraderError = cmp.Or(r.GraderError, text.Escape(err.Error()))

@@ -80,8 +80,8 @@ func (r *Run) isSameAssignment() bool {
 	}
 
 	// Moodle numbers the participants anew for each assignment, but not the teams. For those, checkGradebook
-	// has compared the numbers in the worksheet, if this run and an earlier one have that.
-	return !r.register.HasTeams() || r.book != nil && r.history.Gradebook.HasScores()
+	// has compared the numbers in the worksheet, if an earlier run has had that.
+	return !r.register.HasTeams() || r.history.Gradebook.HasScores()
 }
 
 // aboutScale returns a question if the scale has changed since some adjustments were written.
@@ -158,11 +158,11 @@ func (p *Plan) aboutDownload() []cli.Question {
 	q := cli.Question{Name: ConfirmDownload, IfNot: "download the gradebook again"}
 	switch {
 	case p.scores.IsNoDownload:
-		q.Facts = "The gradebook is no download, but the file that Muster last wrote for you to import. " +
+		q.Facts = "The gradebook is no download, but a file that Muster has written for you to import. " +
 			"Its scores would count as imported, and would not be written again."
 		q.Ask = "Is it true that you have imported this file, and entered nothing since?"
 	case p.scores.MayUndo:
-		q.Facts = fmt.Sprintf("The gradebook was saved on %s, before Muster last wrote the file to import. "+
+		q.Facts = fmt.Sprintf("The gradebook was saved on %s, before the last run. "+
 			"This run would change scores, and could undo whatever has happened in your platform since.",
 			p.run.book.Saved().Format(layout))
 		q.Ask = "Is it true that nothing was imported or entered since that time?"

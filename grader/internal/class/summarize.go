@@ -18,9 +18,9 @@ func (p *Plan) summarize() (*summary.Class, error) {
 	class.Skipped = m.Skipped
 	class.Guide = r.wayToGuide(m)
 	class.Maximum = r.register.Maximum()
-	class.Adjusted, class.OutdatedSets = p.scores.Adjusted(), p.scores.OutdatedSets
+	class.Adjusted, class.Outdated, class.AboveMaximum = p.scores.Adjusted(), p.scores.Outdated, p.scores.AboveMaximum()
 	class.Gradebook = p.scores.Outcome
-	class.KeepsGradebook = r.book == nil && r.journal.own[summary.GradebookFile] != nil
+	class.HasLostHistory = r.history.Gradebook.IsLost
 
 	isAbsent := map[string]bool{}
 	for _, u := range m.Absent {
@@ -49,7 +49,10 @@ func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
 	entry := summary.Entry{
 		Upload:      u,
 		Cell:        standing.Cell,
-		Unwritten:   standing.Unwritten,
+		Label:       p.run.register.NameOf(u.Name),
+		CellsDiffer: standing.CellsDiffer,
+		Tags:        standing.Tags,
+		HasLeft:     standing.HasLeft,
 		Steps:       standing.Steps,
 		IsSet:       p.run.register.IsSet(u.Name),
 		Adjustments: p.scores.AdjustmentsOf(u.Name),
@@ -57,7 +60,7 @@ func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
 		GraderError: text.FirstLine(r.GraderError),
 	}
 	if p.run.Manifest.Shard == Whole { // The folder of a shard takes no adjustments.
-		entry.Offer = p.scores.OfferFor(u.Name)
+		entry.ToAdd, entry.ToDeduct = p.scores.OffersFor(u.Name)
 	}
 	if r.Work != nil {
 		entry.Program = r.Work.Fingerprint

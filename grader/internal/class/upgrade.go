@@ -148,8 +148,8 @@ func (s Store) recordNames() []string {
 }
 
 // convertHistory returns the history of a store whose historyFile has the given content, in an earlier format.
-// content is nil if there is no such file.
-func (s Store) convertHistory(content []byte) (history, error) {
+// content is nil if there is no such file. file is the content of the last file to import, or nil.
+func (s Store) convertHistory(content, file []byte) (history, error) {
 	var h history
 	if s.earlier.Shard != Whole {
 		return h, nil
@@ -161,7 +161,8 @@ func (s Store) convertHistory(content []byte) (history, error) {
 	h.Courses = s.earlierCourses()
 
 	old := gradebook.OldResults{
-		History: content, Uploads: s.earlier.all(), Scale: s.earlier.oldScale, Grades: map[string][]gradebook.Grade{},
+		History: content, File: file, Uploads: s.earlier.all(), Scale: s.earlier.oldScale,
+		Grades: map[string][]gradebook.Grade{},
 	}
 	old.Scale.Maximum = s.Flags().Gradebook().Maximum
 	for _, u := range old.Uploads {
@@ -169,9 +170,10 @@ func (s Store) convertHistory(content []byte) (history, error) {
 			old.Grades[u.Name] = []gradebook.Grade{{Points: r.Points, Of: r.Of}}
 		}
 	}
-	if info, err := os.Stat(s.path(historyFile)); err == nil {
-		old.File, _ = os.ReadFile(s.path(summary.GradebookFile)) // The instructor may have moved it.
-		old.Written = info.ModTime()
+	for _, name := range []string{summary.GradebookFile, historyFile} { // The history's time goes first.
+		if info, err := os.Stat(s.path(name)); err == nil {
+			old.Written = info.ModTime()
+		}
 	}
 
 	if last := s.previousSummary(); last != nil {

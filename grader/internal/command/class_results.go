@@ -107,11 +107,8 @@ func (c *classResults) admit(w io.Writer, m class.Manifest, book *gradebook.Book
 // or unusable submission is not an error, but publish does return an error if a failure of the grader has
 // left a submission without a score. protections are flags for the commands that the summary suggests.
 func (c *classResults) publish(ctx context.Context, std cli.Streams, run *class.Run, protections []string) error {
-	plan, err := run.Plan(c.permissions())
+	plan, err := c.confirmedPlan(ctx, std, run)
 	if err != nil {
-		return err
-	}
-	if err := c.questioner.Ask(ctx, std, plan.Questions()); err != nil {
 		return err
 	}
 
@@ -137,11 +134,26 @@ func (c *classResults) publish(ctx context.Context, std cli.Streams, run *class.
 	}
 
 	for _, e := range result.Submissions {
-		if e.Verdict == report.NotGraded && e.GraderError != "" && !e.IsAbsent {
+		if e.Verdict == report.NotGraded && e.GraderError != "" && !e.IsAbsent && !e.HasLeft {
 			return errors.New(`fix what is listed under "Not graded", and grade again`)
 		}
 	}
 	return nil
+}
+
+// confirmedPlan returns a plan whose questions were answered before it was made. So it has what the instructor
+// has corrected while a question was waiting.
+func (c *classResults) confirmedPlan(ctx context.Context, std cli.Streams, run *class.Run) (*class.Plan, error) {
+	isOpen := func(q cli.Question) bool { return !c.questioner.IsConfirmed(q.Name) }
+	for {
+		plan, err := run.Plan(c.permissions())
+		if err != nil || !slices.ContainsFunc(plan.Questions(), isOpen) {
+			return plan, err
+		}
+		if err := c.questioner.Ask(ctx, std, plan.Questions()); err != nil {
+			return nil, err
+		}
+	}
 }
 
 // appealCommand returns the command that shows the failing cases of an upload.

@@ -86,8 +86,11 @@ func (a Adjustment) reasonInWords() string {
 	return " Reason: " + text.AsSentence(a.reason)
 }
 
-// AdjustmentHeadings is the first line of a file of adjustments.
-const AdjustmentHeadings = "student,action,amount,reason"
+// AdjustmentsFile is the name of the file of adjustments, and AdjustmentHeadings is its first line.
+const (
+	AdjustmentsFile    = "adjustments.csv"
+	AdjustmentHeadings = "student,action,amount,reason"
+)
 
 // adjustmentColumns has the indices of the columns that AdjustmentHeadings names.
 type adjustmentColumns struct{ student, verb, amount, reason int }

@@ -76,7 +76,7 @@ func TestWhichColumnsStay(t *testing.T) {
 		},
 		"only an assignment is called Section": {
 			file: "Student,id,Section (1),quiz (2),lab (3)\nPoints Possible,,5,5,100\nAnn,ann,3,4,\n",
-			want: "Student,id,Section (1),quiz (2),lab (3)\nPoints Possible,,5,5,100\nAnn,ann,3,4,85\n",
+			want: "Student,id,lab (3)\nPoints Possible,,100\nAnn,ann,85\n",
 		},
 		"the ids are in a custom column, which an import would set back too": {
 			file: "Student,ID,Section,id,lab (3)\nPoints Possible,,,,100\nAnn,1,A,ann,\n",

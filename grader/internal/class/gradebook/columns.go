@@ -99,15 +99,15 @@ func (t *table) pointsPossible() []cell {
 // alone the columns that the file lacks. But it finds the first columns, up to Section, by
 // their position, so they all stay. See lib/gradebook_importer.rb in Canvas's source.
 func (b *Book) omittedColumns() []int {
-	// Canvas begins with the student's name, so a file that begins with Section is of another kind.
-	section := slices.IndexFunc(b.header, func(heading string) bool { return isSame(heading, sectionHeading) })
-	if b.pointsPossible() == nil || section <= 0 {
+	if b.pointsPossible() == nil {
 		return nil
 	}
 
+	// Canvas begins with the student's name. If Section is first or is missing, only the assignments are certain.
+	section := slices.IndexFunc(b.header, func(heading string) bool { return isSame(heading, sectionHeading) })
 	var omitted []int
-	for column := section + 1; column < len(b.header); column++ {
-		if column != b.grade {
+	for column, heading := range b.header {
+		if column != b.grade && (0 < section && section < column || canvasAssignment.MatchString(heading)) {
 			omitted = append(omitted, column)
 		}
 	}
@@ -157,7 +157,7 @@ func (t *table) fullest(names ...string) int {
 // isFromPlatform reports whether the file has the form of a platform's gradebook. Any other may be a mere
 // list of students.
 func (b *Book) isFromPlatform() bool {
-	return b.worksheet != nil || b.pointsPossible() != nil || slices.ContainsFunc(b.header, maximumHeading.MatchString)
+	return b.form() != "" || slices.ContainsFunc(b.header, maximumHeading.MatchString)
 }
 
 // isAssignment reports whether a column holds the scores of an assignment.

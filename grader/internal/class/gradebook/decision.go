@@ -28,11 +28,10 @@ type decision struct {
 	base, due value
 
 	// hasEarlierBase is true if due rests on an earlier score: the program now earns less, or nothing.
-	// isKept is true if, besides, the cell gets or keeps that score as Muster's.
-	hasEarlierBase, isKept bool
+	hasEarlierBase bool
 
-	// isDefault is true if the cell keeps, or gets back, the 0 that a platform gives for missing work.
-	isDefault bool
+	// isMusters is true if the cell gets or keeps due as Muster's score.
+	isMusters bool
 
 	// history is the row's history for the next run.
 	history rowHistory
@@ -43,44 +42,30 @@ type action int
 const (
 	leave action = iota
 	write
-)
 
-type reason int
-
-const (
-	// These are the reasons to write a cell.
-	filled   reason = iota // It is empty.
-	raised                 // It has a lower score of Muster's.
-	lowered                // It has a higher score of Muster's.
-	replaced               // It has somebody else's score.
-	restored               // It gets back the score that a deleted adjustment had replaced.
-	retried                // An import has left it as it was, and the permissions allow another try.
-	repeated               // The download shows the score, but an import may have changed it since.
-
-	// These are the reasons to leave a cell.
-	current   // It has the score.
-	noScore   // There is no score to write.
-	locked    // Moodle takes no score for it.
-	excused   // The student is excused.
-	withheld  // An adjustment withholds the score.
-	entered   // A person has filled or cleared it.
-	defaulted // It has the 0 that a platform gives for missing work.
-	skipped   // It has been cleared, set back or skipped since Muster's score was imported.
-	orphaned  // It has the score of a deleted adjustment, and Muster has none to put in its place.
+	// repeat writes the value that the download shows, since an import may have changed it since.
+	repeat
 )
 
 // decide returns what to do with a cell. It keeps these promises:
 //
 //   - What a person has entered is never replaced unasked.
 //   - A bonus never lowers a score.
-//   - Deleting an adjustment undoes it.
+//   - Deleting an adjustment undoes it. But once a download has shown Muster's score in the place of a
+//     platform's 0, that 0 does not replace a program's points.
+//   - A mistaken run raises nobody: a regrade keeps only a score that has changed the cell, as a download shows.
+//   - A new maximum neither rewards nor punishes; see base.on.
 //   - A new download and an import end at the score that is due, or else the reason says why not.
 //
 // It finds the entry that the cell stands for now, and the next one that follows from the result. Say that a
 // person has entered 15, and an adjustment sets 18. The next entry has the value 18, and still knows of the 15.
 // When the adjustment is deleted, the entry that follows from it has the value 15 again.
 func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
-	now, isSkipped, h := h.withOnlySets(r.sets()).observe(c, r.has(withhold))
+	now, isSkipped, h := h.withOnlySets(r.sets()).observe(c, r)
+	if now.Owner == platform && now.isScore() {
+		now.HasReplacedZero = true
+		h = h.withUpdated(now)
+	}
 
 	// A new set replaces any value, so it does not matter why the last score has not arrived.
 	if isSkipped && r.sets().exceeds(h.Sets) {
@@ -88,7 +73,7 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 	}
 
 	next := now.follow(r, p)
-	d := decision{before: now.Value, after: now.Value, base: now.baseFor(r, p), history: h}
+	d := decision{before: now.Value, after: now.Value, base: now.baseFor(r, p).Score, history: h}
 	d.due, _ = r.adjust(d.base)
 	d.hasEarlierBase = d.base != r.program && !r.has(set)
 	d.history.IsWithheld = r.has(withhold) || h.IsWithheld && !c.hasNewBytes
@@ -99,15 +84,13 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 		return d
 	}
 	d.history.Sets = r.sets()
-	d.isDefault = next.Owner == platform && !next.isMusters(r)
 
 	switch {
 	case next.Value == now.Value:
-		d.reason, d.history = whyUnchanged(next, r), d.history.withUpdated(next)
 		if undone, isPossible := h.undo(next, r, p); isPossible && !isSkipped {
-			next = undone
-			d.write(now, next, repeated)
+			d.action, next = repeat, undone
 		}
+		d.stay(now, next, r)
 	case !next.Value.isNumber():
 		d.reason, d.history = orphaned, d.history.withLatest(next)
 	case !isSkipped:
@@ -118,9 +101,12 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 		d.reason = skipped
 	}
 
-	if d.reason == current || d.action == write && next.isMusters(r) {
+	if now.Owner == platform && next.Owner == muster && !p.Overwrite && d.reason != skipped {
+		d.reason = waived
+	}
+	d.isMusters = d.after == next.Value && next.isMusters(r) && (r.hasScore() || d.action == write)
+	if d.isMusters {
 		d.history.Last = d.after
-		d.isKept = d.hasEarlierBase
 	}
 	return d
 }
@@ -128,15 +114,22 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 // isDue reports whether the cell ends with the score that is due, whoever has put it there.
 func (d decision) isDue() bool { return d.after == d.due }
 
+// isKept reports whether the cell gets or keeps a score of Muster's that rests on an earlier one.
+func (d decision) isKept() bool { return d.isMusters && d.hasEarlierBase }
+
 // barrier returns the reason why a cell takes no score at all, if there is one.
 func barrier(c shownCell, r result) (why reason, isBarred bool) {
 	switch {
+	case r.has(withhold):
+		return withheld, true
+	case c.hasLeft:
+		return departed, true
+	case c.isMissing:
+		return unmatched, true
 	case c.isLocked:
 		return locked, true
-	case excusedText.MatchString(string(c.value)):
-		return excused, true
 	}
-	return withheld, r.has(withhold)
+	return excused, excusedText.MatchString(string(c.value))
 }
 
 // write changes the cell from one entry to another. Until a download shows the import, it may hold either.
@@ -145,31 +138,47 @@ func (d *decision) write(from, to entry, why reason) {
 	d.history = d.history.withLatest(from).withLatest(to)
 }
 
-// baseFor returns the score to which the adjustments are applied. A regrade lowers it only if that is allowed.
-func (e entry) baseFor(r result, p Permissions) value {
-	if r.program == empty || r.program.isBelow(e.Base) && !p.Lower && !p.Overwrite {
-		return e.Base
+// stay changes the entry of a cell, but not its value. No download can show such a change, as when a set hides
+// what the program earns. So the base does not rise, unless Muster takes over somebody else's score.
+func (d *decision) stay(from, to entry, r result) {
+	d.reason = whyUnchanged(to, r)
+	if isTakenOver := from.Owner != to.Owner && !from.isScore(); !isTakenOver {
+		to.base = lowestBase(r, to, from).on(r)
 	}
-	return r.program
+
+	if d.action == repeat {
+		d.history = d.history.withLatest(to)
+	}
+	d.history = d.history.withUpdated(to)
+}
+
+// baseFor returns the score to which the adjustments are applied. A regrade lowers it only if that is allowed.
+func (e entry) baseFor(r result, p Permissions) base {
+	earlier := e.base.on(r)
+	if r.program == empty || r.program.isBelow(earlier.Score) && !p.Lower && !p.Overwrite {
+		return earlier
+	}
+	return base{Score: r.program, Maximum: r.Maximum, Points: r.points}
 }
 
 // follow returns the entry that is to take the place of e.
 func (e entry) follow(r result, p Permissions) entry {
-	e.Base = e.baseFor(r, p)
-	e.Value, _ = r.adjust(e.Base)
-	if p.Overwrite && e.Value != empty {
-		e.Owner, e.Entered, e.UsedSets = muster, empty, nil
-	}
+	e.base = e.baseFor(r, p)
+	e.Value, _ = r.adjust(e.Score)
 
-	if !e.isMusters(r) {
-		e.Value, e.Base = e.Entered, empty
+	isWaived := e.HasReplacedZero && e.Score != empty && !e.isMusters(r)
+	switch {
+	case isWaived, p.Overwrite && e.Value != empty:
+		return entry{Value: e.Value, base: e.base}
+	case !e.isMusters(r):
+		return entry{Value: e.Entered, Owner: e.Owner, Entered: e.Entered, UsedSets: e.UsedSets}
 	}
 	return e
 }
 
 // isMusters reports whether Muster's score goes before whatever else has been entered in a cell.
 func (e entry) isMusters(r result) bool {
-	replacesZero := e.Owner == platform && e.Base != empty && r.has(add, deduct)
+	replacesZero := e.Owner == platform && e.Score != empty && r.has(add, deduct)
 	return e.Owner == muster || r.sets().exceeds(e.UsedSets) || replacesZero
 }
 
@@ -198,6 +207,8 @@ func whyChanged(from, to entry, r result) reason {
 		return restored
 	case from.Owner != muster && from.Value == from.Entered:
 		return replaced
+	case from.Maximum != 0 && from.Maximum != r.Maximum:
+		return converted
 	case to.Value.isBelow(from.Value):
 		return lowered
 	}
@@ -208,6 +219,8 @@ func whyUnchanged(e entry, r result) reason {
 	switch {
 	case !e.isMusters(r) && e.Owner == platform:
 		return defaulted
+	case !e.isMusters(r) && e.Value == empty:
+		return cleared
 	case !e.isMusters(r):
 		return entered
 	case !r.hasScore():

@@ -80,10 +80,10 @@ func allStates() []state {
 func TestPromisesInAllStates(t *testing.T) {
 	promises := map[string]func(s state, d decision) bool{
 		"only writing changes a cell, and only to a number": func(s state, d decision) bool {
-			return d.action == leave && d.after == s.cell.value || d.action == write && d.after.isNumber()
+			return d.action != write && d.after == s.cell.value || d.action == write && d.after.isNumber()
 		},
 		"each reason has one action": func(_ state, d decision) bool {
-			return (d.action == write) == (d.reason < current)
+			return (d.action == write) == (d.reason < waived) || d.reason == waived
 		},
 		"a person's score is never replaced unasked": func(s state, d decision) bool {
 			isAsked := s.allowed.Overwrite || d.reason == retried || s.result.has(set)
@@ -98,7 +98,10 @@ func TestPromisesInAllStates(t *testing.T) {
 			after := s.with(bonus).decide().after
 			return !after.isBelow(d.after) && (after != empty || d.after == empty)
 		},
-		"a regrade lowers no score unasked": func(s state, _ decision) bool {
+		"a regrade lowers no score unasked, once a download has shown it": func(s state, d decision) bool {
+			if d.action != write && s.result.adjustments != nil {
+				return true // The adjustments may hide a rise.
+			}
 			s = s.imported()
 			before := s.decide()
 			s.result.program = "1"
@@ -113,6 +116,9 @@ func TestPromisesInAllStates(t *testing.T) {
 				undone := s.with(a).imported()
 				undone.result = s.result
 				d := undone.decide()
+				if d.reason == waived && d.after == s.result.program {
+					continue
+				}
 				if d.after != s.cell.value && d.reason != orphaned {
 					return false
 				}
@@ -121,8 +127,21 @@ func TestPromisesInAllStates(t *testing.T) {
 		},
 		"the cell gets its score, or has a reason that is listed": func(s state, d decision) bool {
 			want, _ := s.result.adjust(s.result.program)
-			isListed := d.reason > current || d.isKept || d.reason == restored || d.reason == repeated
+			isListed := d.reason > current || d.isKept() || d.reason == restored || d.action == repeat
 			return d.after == want || isListed
+		},
+		"a run that changes no cell raises nobody": func(s state, _ decision) bool {
+			s = s.imported().imported()
+			mistaken := s
+			mistaken.result.program = "19"
+			mistaken.history = mistaken.decide().history
+
+			s.result.adjustments = nil
+			mistaken.result = s.result
+			return !s.decide().after.isBelow(mistaken.decide().after)
+		},
+		"a score that needs a sentence has one": func(_ state, d decision) bool {
+			return !d.after.isNumber() || d.reason == withheld || d.explanation().sentence != ""
 		},
 		"after the import, nothing is left to write": func(s state, d decision) bool {
 			return s.allowed.Skipped || s.imported().decide().after == d.after
@@ -141,8 +160,11 @@ func TestPromisesInAllStates(t *testing.T) {
 		}
 	}
 
-	for why := range orphaned + 1 {
-		if !reasons[why] && why != locked {
+	for why := range departed + 1 {
+		if _, isExplained := explanations[why]; !isExplained {
+			t.Errorf("the reason %d has no explanation", why)
+		}
+		if !reasons[why] && !slices.Contains([]reason{converted, locked, unmatched, departed}, why) {
 			t.Errorf("no state has the reason %d", why)
 		}
 	}

@@ -59,6 +59,14 @@ func newDirectory(students []*Student) *directory {
 	return d
 }
 
+// NameOf returns the name that the student or the team of an upload has on all pages. The result is safe to print.
+func (d *directory) NameOf(upload string) string {
+	if owners := d.ofUpload[upload]; len(owners) == 1 {
+		return owners[0].shownName()
+	}
+	return upload
+}
+
 // listsOf returns the names and the ids of a team, as the spreadsheet of the class has them.
 func listsOf(team []*Student) []string {
 	var names, ids []string
@@ -70,8 +78,8 @@ func listsOf(team []*Student) []string {
 }
 
 func (d *directory) add(m meaning, names ...string) {
-	// An upload that has neither a row nor an id of its own must not make the id of a row ambiguous.
-	isStray := m[0].Key == "" && m[0].IDs == nil
+	// Neither a student who has left nor an upload without a row and an id may make the name of a row ambiguous.
+	isStray := m[0].HasLeft || m[0].Key == "" && m[0].IDs == nil
 	goesFirst := func(other meaning) bool { return isStray || slices.Equal(other, m) }
 
 	addTo := func(meanings map[string][]meaning, key string) {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 	"unicode"
+
+	"muster/grader/internal/class/export"
 )
 
 // rowToImport returns a student's row as a decision leaves it, or nil if it does not change. It also returns
@@ -24,14 +26,14 @@ func (b *Book) rowToImport(s *Student, d decision, comment string) ([]cell, rowH
 	// Moodle reads a decimal point in every language, and leaves the score alone if its cell is empty. The
 	// download's own text may be rounded.
 	score := empty
-	if d.action == write {
+	if d.action != leave {
 		score = d.after
 	}
 	row[b.grade].set(string(score))
 
 	hasNewComment := false
 	if column := b.worksheet.comment; column != noColumn && comment != "" {
-		hasNewComment = history.putComment(&row[column], asHTML.Replace(comment), d.action == write)
+		hasNewComment = history.putComment(&row[column], asHTML.Replace(comment), d.action != leave)
 	}
 	if d.action == leave && !hasNewComment {
 		return nil, history
@@ -65,8 +67,19 @@ func commentKey(comment string) string {
 	return strings.Join(strings.FieldsFunc(html.UnescapeString(comment), isOther), " ")
 }
 
+// form returns Moodle or Canvas if the gradebook has the form of theirs, and otherwise "".
+func (b *Book) form() export.Platform {
+	switch {
+	case b.worksheet != nil:
+		return export.Moodle
+	case b.pointsPossible() != nil:
+		return export.Canvas
+	}
+	return ""
+}
+
 // omitsRows reports whether the platform is known to leave alone the rows that an import lacks.
-func (b *Book) omitsRows() bool { return b.worksheet != nil || b.pointsPossible() != nil }
+func (b *Book) omitsRows() bool { return b.form() != "" }
 
 // file returns the file to import, given the rows that change and the time of the download. That for Canvas
 // has no other assignment, no custom column and no total. If a spreadsheet has chosen a separator that the

@@ -58,14 +58,14 @@ var formats = map[string]struct {
 }{
 	"Canvas": {
 		platform: export.Canvas,
-		file: "\ufeffStudent,ID,SIS User ID,Lab (4711),Final Score (2026)\n,,,Manual Posting,\n" +
+		file: "\ufeffStudent,ID,SIS User ID,Lab (4711),Final Score\n,,,Manual Posting,\n" +
 			"    Points Possible,,,25.00,(read only)\n\"Doe, \"\"B\"\"\",7,101,,0.0\n\"Lee, Ann\",101,7,@,0.0\n",
 		want: "21.25",
 	},
-	"Canvas in German, with two assignments": {
+	"Canvas in German": {
 		platform: export.Canvas,
 		options:  Options{Grade: "Lab"},
-		file:     "Student;ID;Quiz (1);Lab (2)\r\n    Points Possible;;5,00;1.010,00\r\nLee, Ann;101;;@\r\n",
+		file:     "Student;ID;Lab (2)\r\n    Points Possible;;1.010,00\r\nLee, Ann;101;@\r\n",
 		want:     "858,5",
 	},
 	"Canvas's extra credit": {
@@ -145,11 +145,17 @@ var formats = map[string]struct {
 	"no newline at the end":             {options: named, file: "id;name;lab\r\n101;Ann, die Erste;@", want: "85"},
 }
 
-func mustParse(t *testing.T, file string, o Options, r export.Roster) *Book {
+// A tester is a *testing.T or a *rapid.T.
+type tester interface {
+	Helper()
+	Fatalf(format string, args ...any)
+}
+
+func mustParse(t tester, file string, o Options, r export.Roster) *Book {
 	t.Helper()
 	book, err := parse([]byte(file), o, r, Earlier{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("%v", err)
 	}
 	return book
 }
@@ -321,7 +327,7 @@ func TestKeptBeginsWithDeductionsFromAnOldScore(t *testing.T) {
 		{Name: "cem", Detail: "100.00 (the program earns 100)"},
 		{Name: "ann", Detail: "35.00 (no submission found)"},
 	}
-	notLowered := []Remark{{Name: "dora", Detail: "45.00 (the program earns 6)"}}
+	notLowered := []Remark{{Name: "dora", Detail: "45 (the program earns 6)"}}
 
 	for range 2 {
 		plan := run{history: history}.fill(t, file, named, folders("bob", "cem", "dora", "eve", "finn"), earned)
@@ -407,7 +413,7 @@ func TestRegrade(t *testing.T) {
 			history = plan.History
 
 			filled, list, cell := plan.File, listOf(plan.Outcome, "ann"), history.Students[2].Cell
-			if string(filled) != file(words[2]) || cell != strings.Trim(words[2], "-") || list != words[3] {
+			if string(filled) != file(words[2]) || cell != string(valueOf(words[2])) || list != words[3] {
 				t.Errorf("%s: the run %q gives %q, the cell %q and the list %s", name, step, filled, cell, list)
 			}
 		}

@@ -22,6 +22,9 @@ type History struct {
 	Column string `json:"column"`
 	Scale  Scale  `json:"scale"`
 
+	// Platform is the one whose form the gradebook has; see Book.form.
+	Platform export.Platform `json:"platform,omitempty"`
+
 	// ShownDecimals is the most decimal places that a download has shown. A later one with fewer has been
 	// through a spreadsheet.
 	ShownDecimals int `json:"shownDecimals"`
@@ -29,22 +32,35 @@ type History struct {
 	// Rows is keyed by Student.Key.
 	Rows map[string]rowHistory `json:"rows"`
 
-	// Files has the files to import that no download has shown as imported, from oldest to newest.
-	Files []newScores `json:"files"`
+	// Files has the files to import that no download has shown as imported, from oldest to newest. Imported
+	// counts those before them, and so is the number of the first.
+	Files    []newScores `json:"files"`
+	Imported int         `json:"importedFiles,omitempty"`
 
-	// LastFile describes the last file to import.
+	// LastFile describes the last file to import, which a run that has failed may not have written. Finished is
+	// the checksum of the file of the last run that has not failed.
 	LastFile writtenFile `json:"lastFile,omitzero"`
+	Finished string      `json:"finishedFile,omitempty"`
+
+	// Pages is keyed by the names of the uploads. GivenBack is like Imported, but counts only up to the last file
+	// of which a download has shown a score.
+	Pages     map[string]givenPage `json:"pages,omitempty"`
+	GivenBack int                  `json:"givenBack,omitempty"`
 
 	// Downloads is keyed by the checksum of a download's bytes.
 	Downloads map[string]savedTimes `json:"downloads"`
 
-	// Students describes the rows as they are after the last import. It serves a run without a gradebook.
+	// Students describes the rows as they are after the last import. Left has those that have gone.
 	Students []Student `json:"students"`
+	Left     []Student `json:"left,omitempty"`
 
 	// Known has everybody whom an adjustment could name in an earlier run, under each name that they have had.
 	Known []Student `json:"known"`
 
 	Adjustments pastAdjustments `json:"adjustments"`
+
+	// IsLost is true if the earlier runs have had a history, and this one only stands in for it.
+	IsLost bool `json:"-"`
 }
 
 // newScores has the scores in which a file to import differs from its download. It is keyed by Student.Key.
@@ -90,6 +106,16 @@ func (b *Book) CheckHistory(h History) error {
 	return nil
 }
 
+// CheckForm returns an error if the gradebook lacks the form that it had in the earlier runs. It would be taken
+// for a plain one, whose file to import has all rows and all assignments.
+func (b *Book) CheckForm(h History) error {
+	if h.Platform == "" || h.Platform == b.form() {
+		return nil
+	}
+	return fmt.Errorf("the earlier runs had %s's gradebook, and this one lacks its rows or its order of columns. %s",
+		h.Platform, asDownloaded)
+}
+
 // assignment returns a stable identifier of the column of scores. For Moodle it is "", since the heading
 // depends on the user's language. Moodle's assignments are instead distinguished by their participant
 // numbers, which differ for each assignment.
@@ -119,10 +145,13 @@ func (h History) withImports(cells map[string]shownCell) History {
 			continue
 		}
 
+		h.Files, h.Imported = h.Files[i+1:], h.Imported+i+1
 		for key, score := range file {
 			h.Rows[key] = h.Rows[key].withImported(score)
+			if cells[key].shows(score) {
+				h.GivenBack = h.Imported
+			}
 		}
-		h.Files = h.Files[i+1:]
 		break
 	}
 	return h
@@ -139,20 +168,26 @@ func (h History) isImported(file newScores, cells map[string]shownCell) bool {
 
 		// An unknown value may be a person's change to the imported score. In that doubt, a cell with its
 		// earlier value had better be listed than written.
-		isShown := func(e entry) bool { return c.shows(e.Value) }
-		if c.shows(score) || c.hasNewBytes && !slices.ContainsFunc(h.Rows[key].Entries, isShown) {
+		if c.shows(score) || c.hasNewBytes && !slices.ContainsFunc(h.Rows[key].Entries, c.showsEntry) {
 			imported++
 		}
 	}
 	return imported > 0 && 2*imported >= rows
 }
 
-// withFile returns h with one more file to import.
+// withFile returns h with one more file to import. An earlier one with the same scores keeps only its number.
 func (h History) withFile(file newScores) History {
-	if len(file) > 0 {
-		isSame := func(other newScores) bool { return maps.Equal(other, file) }
-		h.Files = append(slices.DeleteFunc(slices.Clone(h.Files), isSame), file)
+	if len(file) == 0 {
+		return h
 	}
+
+	h.Files = slices.Clone(h.Files)
+	for i, earlier := range h.Files {
+		if maps.Equal(earlier, file) {
+			h.Files[i] = nil
+		}
+	}
+	h.Files = append(h.Files, file)
 	return h
 }
 

@@ -22,16 +22,29 @@ type matching struct {
 	// rowsOf maps the name of an upload, even an absent one, to the rows that no other upload claims.
 	rowsOf map[string][]int
 
-	// unmatched lists each upload in which a student has no row, or has a row that another upload
+	// strays lists each upload in which a student has no row, or has a row that another upload
 	// also claims.
-	unmatched []Remark
+	strays []stray
 
 	// teams lists the uploads that appear to be team work, although the export names only one
 	// student.
-	teams []Remark
+	teams []stray
+
+	// isByTeam is true if the export has the numbers of teams, and isByAddress if the rows have addresses as ids.
+	isByTeam, isByAddress bool
 
 	// prefix is the text that precedes the student's id in the names of the folders.
 	prefix string
+}
+
+// A stray is an upload that does not simply belong to its rows.
+type stray struct {
+	// upload is its name. why is safe to print.
+	upload, why string
+
+	// key is the Student.Key that the row of its owner has or would have. It is "" if the export does not say.
+	key   string
+	owner export.Student
 }
 
 // A finder looks up the gradebook rows of a student who is named in the export. If it finds none,
@@ -39,10 +52,11 @@ type matching struct {
 type finder func(export.Student) (rows []int, why string)
 
 // match finds the rows of each upload. It chooses one finder for the whole class, and lists in
-// b.unmatched the uploads for which that finder fails. It does not fall back to another finder for
+// b.strays the uploads for which that finder fails. It does not fall back to another finder for
 // those uploads, because a different kind of id could match somebody else's row.
 func (b *Book) match(uploads, absent []export.Upload) error {
 	class := slices.Concat(uploads, absent)
+	b.isByAddress = b.platform == export.Gradescope && b.every(b.id, addressOrNothing)
 	find := b.byID("")
 	switch b.platform {
 	case export.Moodle:
@@ -60,7 +74,7 @@ func (b *Book) match(uploads, absent []export.Upload) error {
 		for _, student := range u.Students {
 			rows, why := find(student)
 			if rows == nil {
-				b.leaveOut(u.Name, why)
+				b.leaveOut(u.Name, student, why)
 			}
 			for _, row := range rows {
 				b.claims[row] = append(b.claims[row], u.Name)
@@ -75,7 +89,8 @@ func (b *Book) match(uploads, absent []export.Upload) error {
 			b.rowsOf[names[0]] = append(b.rowsOf[names[0]], i)
 		case len(names) > 1:
 			for _, name := range names {
-				b.leaveOut(name, "another submission is for "+b.label(row)+" too")
+				why := "another submission is for " + b.label(row) + " too"
+				b.strays = append(b.strays, stray{upload: name, why: why, key: b.keyOf(row)})
 			}
 		}
 	}
@@ -100,7 +115,7 @@ func (b *Book) matchAbsent(find finder, absent []export.Upload) {
 		for _, student := range u.Students {
 			rows, why := find(student)
 			if rows == nil {
-				b.leaveOut(u.Name, why)
+				b.leaveOut(u.Name, student, why)
 			}
 			for _, row := range rows {
 				if b.claims[row] == nil && b.absent[row] == "" {
@@ -122,13 +137,25 @@ func (b *Book) noMatchError() error {
 			"as kafka-bo has, name it with the id alone"
 	}
 
-	first := b.unmatched[0]
+	first := b.strays[0]
 	return fmt.Errorf("no submission has a row in it (%s: %s). Is it the gradebook of this assignment, "+
-		"and are the ids in the column %q?%s", first.Name, first.Detail, b.header[b.id], rename)
+		"and are the ids in the column %q?%s", first.upload, first.why, b.header[b.id], rename)
 }
 
-func (b *Book) leaveOut(upload, why string) {
-	b.unmatched = append(b.unmatched, Remark{Name: upload, Detail: text.EscapeLine(why)})
+func (b *Book) leaveOut(upload string, owner export.Student, why string) {
+	u := stray{upload: upload, why: text.EscapeLine(why), owner: owner}
+	if !b.isByTeam {
+		u.key = text.Fold(b.exportedID(owner, b.prefix))
+	}
+	b.strays = append(b.strays, u)
+}
+
+// exportedID returns the id that the row of a student in the export has, if prefix is no part of it.
+func (b *Book) exportedID(s export.Student, prefix string) string {
+	if b.isByAddress {
+		return s.Email
+	}
+	return strings.TrimPrefix(s.ID, prefix)
 }
 
 // chooseMoodleFinder returns the finder for individual students or for teams. It tries each
@@ -138,7 +165,7 @@ func (b *Book) chooseMoodleFinder(uploads []export.Upload) finder {
 	best := b.byID("")
 	for column := max(b.worksheet.name, b.worksheet.status) + 1; column < b.grade; column++ {
 		if other := b.byTeam(column); countFound(other, uploads) > countFound(best, uploads) {
-			best = other
+			best, b.isByTeam = other, true
 		}
 	}
 	return best
@@ -221,14 +248,9 @@ func (b *Book) byID(prefix string) finder {
 	for i, row := range b.rows {
 		withID[b.idOf(row)] = append(withID[b.idOf(row)], i)
 	}
-	hasAddresses := b.platform == export.Gradescope && b.every(b.id, addressOrNothing)
 
 	return func(s export.Student) ([]int, string) {
-		id := strings.TrimPrefix(s.ID, prefix)
-		if hasAddresses {
-			id = s.Email
-		}
-
+		id := b.exportedID(s, prefix)
 		switch rows := withID[text.Fold(id)]; {
 		case s.Anonymous:
 			return nil, "grading is anonymous, so the export does not say whose it is"
@@ -290,7 +312,7 @@ func (b *Book) findCanvasTeams(uploads []export.Upload) {
 			words := latinWord.FindAllString(strings.ToLower(b.nameOf(b.rows[row])), -1)
 			isMissing := func(word string) bool { return !strings.Contains(u.Students[0].Name, word) }
 			if slices.ContainsFunc(words, isMissing) {
-				b.teams = append(b.teams, Remark{Name: u.Name, Detail: "has the id of " + b.label(b.rows[row])})
+				b.teams = append(b.teams, stray{upload: u.Name, why: "has the id of " + b.label(b.rows[row])})
 			}
 		}
 	}

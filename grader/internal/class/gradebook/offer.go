@@ -1,19 +1,24 @@
 package gradebook
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"muster/grader/internal/text"
 )
 
-// An Offer has rows for the students of an upload, which the instructor can complete and paste into the file
-// of adjustments. A student gets none if an adjustment already takes its place.
+// An Offer has rows with one action, which the instructor can complete and paste into the file of adjustments.
 type Offer struct {
-	Add, Deduct []OfferedRow
+	Rows []OfferedRow
 
-	// LacksName is true if a student gets no row, since each of their names can mean somebody else.
-	LacksName bool
+	// LeftOut says for each student without a row why they get none.
+	LeftOut []Remark
+}
+
+// Join adds the students of another offer to o.
+func (o *Offer) Join(other Offer) {
+	o.Rows, o.LeftOut = append(o.Rows, other.Rows...), append(o.LeftOut, other.LeftOut...)
 }
 
 // An OfferedRow is a line for the file of adjustments, in the Layout of that file.
@@ -31,32 +36,60 @@ type OfferedCell struct {
 // noAmount stands in an offered row until the instructor has replaced it. It is refused as an amount.
 const noAmount = "AMOUNT"
 
-// OfferFor returns the offer for an upload.
-func (p *Plan) OfferFor(upload string) Offer {
-	toAdd, hasAllAdds := p.offeredRows(upload, add)
-	toDeduct, hasAllDeducts := p.offeredRows(upload, deduct)
-	return Offer{Add: toAdd, Deduct: toDeduct, LacksName: !hasAllAdds || !hasAllDeducts}
+// OffersFor returns the offers to add and to deduct points, for the students of an upload.
+func (p *Plan) OffersFor(upload string) (toAdd, toDeduct Offer) {
+	return p.offer(upload, add), p.offer(upload, deduct)
 }
 
-func (p *Plan) offeredRows(upload string, action verb) (rows []OfferedRow, isComplete bool) {
+func (p *Plan) offer(upload string, action verb) Offer {
 	r := p.register
-	isDecided := func(s *Student) bool {
-		return slices.ContainsFunc(s.adjustments, func(a Adjustment) bool { return a.takesPlaceOf(action) })
-	}
-	students := slices.DeleteFunc(slices.Clone(r.ofUpload[upload]), isDecided)
 
-	// The name of the upload goes first. The class page shows it, and it means the same with and without
-	// a gradebook.
-	if name, ok := r.nameFor(students, upload); ok {
-		return []OfferedRow{r.Layout.row(name, action)}, true
-	}
-
-	for _, s := range students {
-		if name, ok := r.nameFor([]*Student{s}, append([]string{s.label()}, s.IDs...)...); ok {
-			rows = append(rows, r.Layout.row(name, action))
+	var o Offer
+	var students []*Student
+	for _, s := range r.ofUpload[upload] {
+		if why := p.whyNoRow(s, action); why != "" {
+			o.LeftOut = append(o.LeftOut, s.remark(why))
+		} else {
+			students = append(students, s)
 		}
 	}
-	return rows, len(rows) == len(students)
+
+	if name, ok := r.nameFor(students, r.NameOf(upload), upload); ok {
+		o.Rows = append(o.Rows, r.Layout.row(name, action))
+		return o
+	}
+	for _, s := range students {
+		if name, ok := r.nameFor([]*Student{s}, append([]string{s.label()}, s.IDs...)...); ok {
+			o.Rows = append(o.Rows, r.Layout.row(name, action))
+		} else {
+			o.LeftOut = append(o.LeftOut, s.remark("the name can mean somebody else"))
+		}
+	}
+	return o
+}
+
+// whyNoRow says why a student is offered no row with an action, or returns "". To see whether a row would have
+// an effect, it tries one.
+func (p *Plan) whyNoRow(s *Student, action verb) string {
+	const smallest = 0.01
+
+	for _, a := range s.adjustments {
+		if a.takesPlaceOf(action) {
+			return fmt.Sprintf("line %d of %s has %s", a.line, AdjustmentsFile, a.effect())
+		}
+	}
+
+	d, with := p.decisions[s], p.resultOf(s)
+	with.adjustments = append(slices.Clone(with.adjustments), Adjustment{verb: action, amount: smallest})
+	switch {
+	case p.decide(s, with).after != d.after:
+		return ""
+	case d.explanation().tag != "":
+		return d.explanation().tag
+	case d.after == empty:
+		return "there is no score"
+	}
+	return "the score is " + with.inPoints(d.after)
 }
 
 // takesPlaceOf reports whether an adjustment makes an offered row with an action needless. An add of 0 gives no

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"muster/grader/internal/class/export"
 )
 
@@ -18,6 +20,8 @@ func pasted(rows []OfferedRow, amount, reason string) string {
 	}
 	return lines.String()
 }
+
+func rowsToAdd(p *Plan, upload string) []OfferedRow { return p.offer(upload, add).Rows }
 
 func TestOfferedRowsFitTheFile(t *testing.T) {
 	for _, test := range []struct{ headings, name, want string }{
@@ -37,7 +41,7 @@ func TestOfferedRowsFitTheFile(t *testing.T) {
 	} {
 		class, grades := folders(test.name, "other"), points{test.name: 45, "other": 45}.grades()
 		r := run{headings: test.headings}
-		if r.rows = pasted(r.plan(t, nil, class, grades).OfferFor(test.name).Add, "2.5", "slip"); r.rows != test.want {
+		if r.rows = pasted(rowsToAdd(r.plan(t, nil, class, grades), test.name), "2.5", "slip"); r.rows != test.want {
 			t.Errorf("%+v: got %q", test, r.rows)
 		}
 
@@ -51,7 +55,7 @@ func TestOfferedRowsFitTheFile(t *testing.T) {
 
 func TestOfferedRowNeedsItsAmount(t *testing.T) {
 	var line string
-	for _, c := range (run{}).plan(t, nil, folders("ann"), nil).OfferFor("ann").Deduct[0] {
+	for _, c := range rowsToAdd(run{}.plan(t, nil, folders("ann"), points{"ann": 45}.grades()), "ann")[0] {
 		line += c.Text + c.End
 	}
 	_, err := run{rows: line}.register(nil, folders("ann"))
@@ -72,22 +76,22 @@ func TestNobodyIsOfferedASecondRow(t *testing.T) {
 		"Red,deduct,20%,late\n":  {offered: "Red,add,1,\n", marks: "deduct 20%, late"},
 		"Red,add,0,\n":           {offered: "Red,add,1,\n", marks: "add 0"},
 		"Red,set,7.5,\n":         {marks: "set 7.5"},
-		"Red,withhold,,copied\n": {offered: "Red,add,1,\nRed,deduct,1,\n", marks: "withhold, copied"},
+		"Red,withhold,,copied\n": {marks: "withhold, copied"},
 		"Ann,add,2,ill\n":        {offered: bob + ",add,1,\nRed,deduct,1,\n", marks: "Ann (Participant 1): add 2, ill"},
 		"Ann,set,9,\n": {
 			offered: bob + ",add,1,\n" + bob + ",deduct,1,\n", marks: "Ann (Participant 1): set 9",
 		},
 	} {
 		plan := run{rows: rows}.fill(t, file, Options{}, class, points{"Red": 45})
-		offer := plan.OfferFor("Red")
-		offered, marks := pasted(slices.Concat(offer.Add, offer.Deduct), "1", ""), plan.AdjustmentsOf("Red")
+		toAdd, toDeduct := plan.OffersFor("Red")
+		offered, marks := pasted(slices.Concat(toAdd.Rows, toDeduct.Rows), "1", ""), plan.AdjustmentsOf("Red")
 		if offered != want.offered || strings.Join(marks, "|") != want.marks {
 			t.Errorf("after %q, the rows are %q and the marks %q", rows, offered, marks)
 		}
 
-		offer = run{rows: rows + offered}.fill(t, file, Options{}, class, points{"Red": 45}).OfferFor("Red")
-		if offer.Add != nil || offer.Deduct != nil {
-			t.Errorf("after %q, there are still %v", rows+offered, offer)
+		toAdd, toDeduct = run{rows: rows + offered}.fill(t, file, Options{}, class, points{"Red": 45}).OffersFor("Red")
+		if toAdd.Join(toDeduct); toAdd.Rows != nil || len(toAdd.LeftOut) != 4 {
+			t.Errorf("after %q, there are still %v", rows+offered, toAdd)
 		}
 	}
 }
@@ -97,7 +101,8 @@ func TestOfferedNameHasOneMeaning(t *testing.T) {
 	class := roster(export.Canvas, upload("1"), upload("2"))
 	class.Uploads[0].Students[0].Name, class.Uploads[1].Name = "bo", "bo"
 
-	if got := pasted(run{}.plan(t, nil, class, nil).OfferFor("bo").Add, "1", ""); got != "Ann (2),add,1,\n" {
+	plan := run{}.plan(t, nil, class, points{"bo": 45}.grades())
+	if got := pasted(rowsToAdd(plan, "bo"), "1", ""); got != "Ann (2),add,1,\n" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -116,7 +121,7 @@ func TestSpellingTellsFoldersApart(t *testing.T) {
 	}
 
 	plan := run{}.plan(t, nil, class, grades)
-	rows := pasted(plan.OfferFor("Ann Lee").Add, "1", "") + pasted(plan.OfferFor("Lee, Ann").Add, "2", "")
+	rows := pasted(rowsToAdd(plan, "Ann Lee"), "1", "") + pasted(rowsToAdd(plan, "Lee, Ann"), "2", "")
 	plan = run{rows: rows}.plan(t, nil, class, grades)
 	if a, b := plan.StandingOf("Ann Lee").Cell, plan.StandingOf("Lee, Ann").Cell; a != "46" || b != "47" {
 		t.Errorf("after %q, the scores are %q and %q", rows, a, b)
@@ -136,15 +141,43 @@ func TestSpellingDoesNotTellPeopleApart(t *testing.T) {
 	}
 }
 
-// Two uploads claim Cem's row, and the name of one of them means that row.
-func TestOfferTellsOfAMissingRow(t *testing.T) {
-	class := folders("hw-ann", "hw-bob", "hw-cem", "cem")
-	for i := range class.Uploads {
-		class.Uploads[i].Students[0].Name = ""
-	}
+// Each case has a row in Moodle with the cell and whether it can be changed, what the program earns, the
+// adjustments, and why no row is offered to add and to deduct.
+func TestOfferSaysWhomItLeavesOut(t *testing.T) {
+	class := roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2"))
 
-	plan := run{}.fill(t, "id,lab\nann,\nbob,\ncem,\n", named, class, nil)
-	if cem, ann := plan.OfferFor("cem"), plan.OfferFor("hw-ann"); cem.Add != nil || !cem.LacksName || ann.LacksName {
-		t.Errorf("got %+v and %+v", cem, ann)
+	for _, test := range []struct {
+		row             string
+		earned          points
+		rows            string
+		toAdd, toDeduct string
+	}{
+		{row: ",20,Yes", earned: points{"Ann": 50}},
+		{row: "0,20,Yes", earned: points{"Ann": 50}},
+		{row: ",20,No", earned: points{"Ann": 50}, toAdd: "locked", toDeduct: "locked"},
+		{row: "EX,20,Yes", earned: points{"Ann": 50}, toAdd: "excused", toDeduct: "excused"},
+		{
+			row: "7,20,Yes", earned: points{"Ann": 50},
+			toAdd: "entered in the platform", toDeduct: "entered in the platform",
+		},
+		{row: ",20,Yes", toAdd: "there is no score", toDeduct: "there is no score"},
+		{row: ",20,Yes", earned: points{"Ann": 0}, toDeduct: "the score is 0 of 20 points"},
+		{row: ",20,Yes", earned: points{"Ann": 100}, toAdd: "the score is 20 of 20 points"},
+		{row: ",20,Yes", earned: points{"Ann": 50}, rows: "Ann,add,2,\n", toAdd: "line 2 of adjustments.csv has add 2"},
+	} {
+		file := "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded\nParticipant 1,Ann,," + test.row + ",-,-\n"
+		plan := run{rows: test.rows}.fill(t, file, Options{}, class, test.earned)
+
+		toAdd, toDeduct := plan.OffersFor("Ann")
+		for i, offer := range []Offer{toAdd, toDeduct} {
+			why := []string{test.toAdd, test.toDeduct}[i]
+			leftOut := []Remark{{Name: "Ann (Participant 1)", Detail: why, Upload: "Ann"}}
+			if why == "" && len(offer.Rows) != 1 || why != "" && (offer.Rows != nil || !cmp.Equal(offer.LeftOut, leftOut)) {
+				t.Errorf("%+v: got %+v", test, offer)
+			}
+		}
+		if bob, _ := plan.OffersFor("Bob"); bob.Rows != nil || bob.LeftOut[0].Detail != "not in the gradebook" {
+			t.Errorf("without a row, got %+v", bob)
+		}
 	}
 }

@@ -39,6 +39,13 @@ type Outcome struct {
 	Raised   []Remark `json:"raised"`
 	Replaced []Remark `json:"replaced"`
 
+	// Converted lists the cells that have a score of Muster's for another maximum, and get one for this.
+	Converted []Remark `json:"converted,omitempty"`
+
+	// Waived lists the cells that have the program's score, although the adjustment that had replaced the
+	// platform's 0 is deleted.
+	Waived []Remark `json:"waived,omitempty"`
+
 	// Restored lists the cells that get back what a deleted adjustment had replaced.
 	Restored []Remark `json:"restored,omitempty"`
 
@@ -68,6 +75,11 @@ type Outcome struct {
 	// Unmatched lists the uploads that have no row of their own.
 	Unmatched []Remark `json:"unmatched"`
 
+	// Left lists the students whose row an earlier download had. IsLeftInDoubt is true if they may be missing only
+	// from this download.
+	Left          []Remark `json:"left,omitempty"`
+	IsLeftInDoubt bool     `json:"leftInDoubt,omitempty"`
+
 	// Teams lists the uploads that appear to be team work, although the export names only one
 	// student.
 	Teams []Remark `json:"teams"`
@@ -89,12 +101,14 @@ type accountant struct {
 func (p *Plan) account() *Outcome {
 	b := p.register.Book
 	a := &accountant{Plan: p, Outcome: Outcome{
-		Column:    text.EscapeLine(b.header[b.grade]),
-		Maximum:   b.scale.Maximum,
-		Prefix:    text.EscapeLine(b.prefix),
-		Unmatched: p.aboutUploads(b.unmatched),
-		Teams:     p.aboutUploads(b.teams),
+		Column:  text.EscapeLine(b.header[b.grade]),
+		Maximum: b.scale.Maximum,
+		Prefix:  text.EscapeLine(b.prefix),
 	}}
+	a.accountForLeft()
+	for _, u := range b.teams {
+		a.Teams = append(a.Teams, p.aboutUpload(u.upload, u.why))
+	}
 	for _, s := range p.register.students {
 		if s.hasRow {
 			a.enter(s, p.decisions[s])
@@ -107,38 +121,40 @@ func (p *Plan) account() *Outcome {
 }
 
 func (a *accountant) enter(s *Student, d decision) {
-	scale := a.register.scale
+	program := a.resultOf(s).program
 	switch {
-	case d.isKept && a.resultOf(s).program == empty:
+	case d.isKept() && program == empty:
 		a.others = append(a.others, a.aboutKept(s, d, "not graded"))
-	case d.isKept:
-		why := "the program earns " + scale.format(a.resultOf(s).program)
-		a.NotLowered = append(a.NotLowered, a.aboutKept(s, d, why))
-	case d.action == write || d.reason == current:
+	case d.isKept():
+		a.NotLowered = append(a.NotLowered, a.aboutKept(s, d, "the program earns "+a.register.scale.format(program)))
+	case d.isMusters || d.action == write:
 		a.Filled++
 	}
 
-	change := s.remark(fmt.Sprintf("was %s, is now %s", s.cellInWords(), scale.format(d.after)))
-	switch d.reason {
-	case filled, repeated, current:
-	case raised:
-		a.Raised = append(a.Raised, change)
-	case lowered:
-		a.Lowered = append(a.Lowered, change)
-	case replaced:
-		a.Replaced = append(a.Replaced, change)
-	case retried:
-		a.Retried = append(a.Retried, change)
-	case restored:
-		change.Detail += " (" + a.explain(s, d) + ")"
-		a.Restored = append(a.Restored, change)
-	case skipped:
-		a.Skipped = append(a.Skipped, s.alert(s.cellWith(a.explain(s, d))))
-	case orphaned:
-		a.Orphaned = append(a.Orphaned, s.alert(s.cellWith(whatWasThere(d))))
-	default:
+	listOf := d.explanation().list
+	if listOf == nil {
+		return
+	}
+	switch list := listOf(&a.Outcome); {
+	case list != &a.Kept:
+		*list = append(*list, a.aboutCell(s, d))
+	case !d.isKept():
 		a.keep(s, d)
 	}
+}
+
+// aboutCell returns the remark on a cell: how it changes, and why it does not get the student's score.
+func (a *accountant) aboutCell(s *Student, d decision) Remark {
+	change := fmt.Sprintf("was %s, is now %s", s.cellInWords(), a.register.scale.format(d.after))
+	switch {
+	case d.action == write && d.isMusters:
+		return s.remark(change)
+	case d.action == write:
+		return s.remark(change + " (" + a.explain(s, d) + ")")
+	case d.isMusters:
+		return s.remark("stays " + s.cellInWords())
+	}
+	return s.alert(s.cellWith(a.explain(s, d)))
 }
 
 // aboutKept returns the remark on a cell that rests on an earlier score. why says what the program earns now.
@@ -189,11 +205,8 @@ func (a *accountant) keep(s *Student, d decision) {
 		list = &a.differing
 	}
 
-	switch {
-	case d.reason == locked:
-		why = "Moodle has locked it; " + why
-	case d.reason == entered && d.before == empty:
-		why = "it was cleared; " + why
+	if cause := d.explanation().cause; cause != "" {
+		why = cause + "; " + why
 	}
 	*list = append(*list, s.remark(s.cellWith(why)))
 }
@@ -227,6 +240,8 @@ func (a *accountant) explain(s *Student, d decision) string {
 	switch {
 	case r.has(withhold):
 		return "withheld"
+	case d.reason == orphaned:
+		return whatWasThere(d)
 	case r.hasScore() && s.adjustments != nil:
 		return "the adjusted score is " + r.format(d.due)
 	case r.hasScore() && d.reason == defaulted && r.program != d.before:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/text"
 )
 
@@ -16,12 +17,12 @@ type pastAdjustments struct {
 	// Rows has the Adjustment.key of each row. It is nil if the rows are not known.
 	Rows []string `json:"rows"`
 
-	// Sets has the checksum of the student's upload when a run first read a row that sets their score. It is
-	// keyed by Adjustment.setKey.
+	// Sets has the checksum of the student's upload when a run first read a row that sets their score, or adds
+	// to it. It is keyed by Adjustment.setKey.
 	Sets map[string]string `json:"sets,omitempty"`
 
-	// Uploads has the names of the uploads whose students have had an adjustment in any run, sorted.
-	Uploads []string `json:"uploads,omitempty"`
+	// Withheld has the uploads that each row has withheld. It is keyed by Adjustment.key.
+	Withheld map[string][]export.Upload `json:"withheld,omitempty"`
 }
 
 // key identifies a row. It leaves out the reason, which can be reworded freely.
@@ -50,49 +51,60 @@ func (r *Register) Rescaled() (lines []int, was float64) {
 }
 
 // recordAdjustments returns History.Adjustments for the next run. It also returns the students who have
-// handed in other work since their score was set.
+// handed in other work since their score was set, or since they got more points.
 func (r *Register) recordAdjustments() (next pastAdjustments, outdated []Remark) {
-	past := r.History.Adjustments
 	next = pastAdjustments{Maximum: r.scale.Maximum, Rows: []string{}, Sets: map[string]string{}}
+	next.Withheld = r.withheldBy
 	for _, a := range r.adjustments {
 		next.Rows = append(next.Rows, a.key())
 	}
 
-	checksums := map[string]string{}
-	for _, u := range r.Uploads {
-		checksums[u.Name] = u.Checksum
-	}
-
-	uploads := slices.Clone(past.Uploads)
 	for _, s := range r.students {
-		if s.adjustments != nil && s.Upload != "" {
-			uploads = append(uploads, s.Upload)
+		var lines []string
+		for _, a := range s.judgements() {
+			first := r.judgedUpload(a, s)
+			next.Sets[a.setKey(s)] = first
+			if s.Upload != "" && !s.HasLeft && first != r.checksums[s.Upload] {
+				lines = append(lines, fmt.Sprint("line ", a.line))
+			}
 		}
-
-		a, isSet := s.lastSet()
-		if !isSet {
-			continue
-		}
-		first, isKnown := past.Sets[a.setKey(s)]
-		if !isKnown {
-			first = checksums[s.Upload]
-		}
-		next.Sets[a.setKey(s)] = first
-		if s.Upload != "" && first != checksums[s.Upload] {
-			outdated = append(outdated, s.alert(fmt.Sprintf("line %d", a.line)))
+		if lines != nil {
+			outdated = append(outdated, s.alert(text.Enumerate(lines)))
 		}
 	}
-
-	slices.Sort(uploads)
-	next.Uploads = slices.Compact(uploads)
 	return next, outdated
 }
 
-func (s *Student) lastSet() (a Adjustment, isSet bool) {
-	for _, a := range slices.Backward(s.adjustments) {
+// judgements returns the adjustments that may rest on what a student had handed in: the last set, and each
+// add after it that gives points.
+func (s *Student) judgements() []Adjustment {
+	var all []Adjustment
+	for _, a := range s.adjustments {
 		if a.verb == set {
-			return a, true
+			all = nil
+		}
+		if a.verb == set || a.verb == add && a.amount > 0 {
+			all = append(all, a)
 		}
 	}
-	return a, false
+	return all
+}
+
+// judgedUpload returns the checksum that a student's upload had when an adjustment was written.
+func (r *Register) judgedUpload(a Adjustment, s *Student) string {
+	past := r.History.Adjustments
+	first, isKnown := past.Sets[a.setKey(s)]
+	if !isKnown && past.Maximum != 0 { // The amount may have been converted to a new maximum.
+		unconverted := a
+		unconverted.amount = round(a.amount*past.Maximum/r.scale.Maximum, decimals)
+		first, isKnown = past.Sets[unconverted.setKey(s)]
+	}
+
+	switch {
+	case isKnown && (first != "" || a.verb == set): // A bonus is not outdated by the first upload.
+		return first
+	case slices.Contains(past.Rows, a.key()):
+		return cmp.Or(r.Before[s.Upload], r.checksums[s.Upload])
+	}
+	return r.checksums[s.Upload]
 }

@@ -3,6 +3,7 @@ package gradebook
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 )
@@ -15,7 +16,7 @@ type Plan struct {
 	File    []byte
 	Outcome *Outcome
 
-	// History is for the next run.
+	// History is for the next run, in case this one fails. See Finished.
 	History History
 
 	// MayUndo is true if the download was saved before the last file to import, and yet that file or
@@ -26,41 +27,69 @@ type Plan struct {
 	// the platform has them. It is false for a plain CSV file, whose filled copy may well take its place.
 	IsNoDownload bool
 
-	// OutdatedSets lists the students who have handed in other work since their score was set.
-	OutdatedSets []Remark
+	// Outdated lists the students who have handed in other work since an adjustment has set or raised their score.
+	Outdated []Remark
 
 	register *Register
+	allowed  Permissions
+
+	// rows is the History.Rows from which the decisions start.
+	rows map[string]rowHistory
 
 	// grades is keyed by the names of the uploads.
 	grades    map[string]Grade
 	decisions map[*Student]decision
 
-	// changed has the names of the uploads that have a row which the import changes.
-	changed map[string]bool
+	// pages is History.Pages after this run.
+	pages map[string]givenPage
 }
 
 // Plan decides each student's cell. grades is keyed by the names of the uploads, and now is the time at
 // which the file to import counts as written.
 func (r *Register) Plan(grades map[string]Grade, allowed Permissions, now time.Time) *Plan {
 	p := &Plan{
-		History: r.History, register: r, grades: grades,
-		decisions: map[*Student]decision{}, changed: map[string]bool{},
+		History: r.History, register: r, allowed: allowed, grades: grades,
+		decisions: map[*Student]decision{}, pages: map[string]givenPage{},
 	}
 	p.History.Known = r.known()
-	p.History.Adjustments, p.OutdatedSets = r.recordAdjustments()
+	p.History.Adjustments, p.Outdated = r.recordAdjustments()
 
-	cells := r.cells()
-	if r.Book != nil {
-		p.History = p.History.withImports(cells)
-	}
+	cells, inForce := map[string]shownCell{}, map[string]sets{}
 	for _, s := range r.students {
-		p.decisions[s] = decide(r.cellOf(s), p.History.Rows[s.Key], p.resultOf(s), r.permissionsFor(s, allowed))
+		inForce[s.Key] = p.resultOf(s).sets()
+		if s.hasRow {
+			cells[s.Key] = r.cellOf(s)
+		}
 	}
+	p.History = p.History.withMaximum(r.scale.Maximum, cells, inForce).withImports(cells).withoutWaitingPages()
+	p.rows = maps.Clone(p.History.Rows)
 
+	for _, s := range r.students {
+		p.decisions[s] = p.decide(s, p.resultOf(s))
+	}
 	if r.Book != nil {
 		p.fill(now)
 	}
 	return p
+}
+
+// decide returns what a result would do to a student's cell.
+func (p *Plan) decide(s *Student, r result) decision {
+	c, h := p.register.cellOf(s), p.rows[s.Key]
+	switch {
+	case !s.hasRow:
+		h = rowHistory{}
+	case p.History.IsLost:
+		h = afterLoss(c, r)
+	}
+	return decide(c, h, r, p.register.permissionsFor(s, p.allowed))
+}
+
+// Finished returns the history for the next run, once this one has written all its files.
+func (p *Plan) Finished() History {
+	h := p.History
+	h.Finished, h.Pages = h.LastFile.Checksum, p.pages
+	return h
 }
 
 // permissionsFor returns what a run may do with a student's cell. A run of late work regrades only that, so
@@ -73,28 +102,21 @@ func (r *Register) permissionsFor(s *Student, allowed Permissions) Permissions {
 }
 
 func (p *Plan) resultOf(s *Student) result {
-	scale := p.register.scale
-	return result{Scale: scale, program: scale.earned(p.grades[s.Upload]), adjustments: s.adjustments}
-}
-
-// cells returns the cells of the gradebook, keyed by Student.Key.
-func (r *Register) cells() map[string]shownCell {
-	cells := map[string]shownCell{}
-	for _, s := range r.students {
-		if s.Key != "" {
-			cells[s.Key] = r.cellOf(s)
-		}
+	r := p.register
+	return result{
+		Scale: r.scale, program: r.scale.earned(p.grades[s.Upload]), adjustments: s.adjustments, points: r.Points,
 	}
-	return cells
 }
 
-// cellOf returns a student's cell. Without a gradebook, that is the cell after the last import.
+// cellOf returns a student's cell. Without a gradebook, everybody has an empty one.
 func (r *Register) cellOf(s *Student) shownCell {
-	c := shownCell{value: valueOf(s.Cell), isLocked: s.IsLocked, decimals: decimals}
-	if r.Book != nil {
-		c.decimals, c.hasNewBytes = r.shownDecimals(), !r.History.hasSeen(r.Book.download)
+	if r.Book == nil {
+		return shownCell{}
 	}
-	return c
+	return shownCell{
+		value: valueOf(s.Cell), isLocked: s.IsLocked, isMissing: !s.hasRow, hasLeft: s.HasLeft,
+		decimals: r.shownDecimals(), hasNewBytes: !r.History.hasSeen(r.Book.download),
+	}
 }
 
 func (r *Register) shownDecimals() int { return max(r.Book.shownDecimals, r.History.ShownDecimals) }
@@ -103,7 +125,8 @@ func (r *Register) shownDecimals() int { return max(r.Book.shownDecimals, r.Hist
 func (p *Plan) fill(now time.Time) {
 	r, b := p.register, p.register.Book
 	h := p.History.withDownload(b.download)
-	h.Column, h.Scale, h.ShownDecimals, h.Students = b.assignment(), b.scale, r.shownDecimals(), nil
+	h.Column, h.Scale, h.Platform, h.ShownDecimals = b.assignment(), b.scale, b.form(), r.shownDecimals()
+	h.Students, h.Left = nil, nil
 	if h.Rows == nil {
 		h.Rows = map[string]rowHistory{}
 	}
@@ -111,6 +134,9 @@ func (p *Plan) fill(now time.Time) {
 	var changed [][]cell
 	news, repeats := newScores{}, 0
 	for _, s := range r.students {
+		if s.HasLeft {
+			h.Left = append(h.Left, *s)
+		}
 		if !s.hasRow {
 			continue
 		}
@@ -118,9 +144,9 @@ func (p *Plan) fill(now time.Time) {
 		d := p.decisions[s]
 		row, history := b.rowToImport(s, d, p.commentFor(s))
 		if row != nil {
-			changed, p.changed[s.Upload] = append(changed, row), true
+			changed = append(changed, row)
 		}
-		if d.reason == repeated {
+		if d.action == repeat {
 			repeats++
 		}
 		if d.action == write && !r.cellOf(s).shows(d.after) {
@@ -134,50 +160,44 @@ func (p *Plan) fill(now time.Time) {
 
 	p.File = b.file(changed, h.Downloads[b.download.checksum].First)
 	h.LastFile = writtenFile{Checksum: checksum(p.File), Time: now}
-	p.History = h.withFile(news)
 
+	// An old download cannot show whether the same file has been imported, and so it stays the earlier run's.
 	isOld, isSameFile := r.History.isOld(b.download), h.LastFile.Checksum == r.History.LastFile.Checksum
+	if p.History = h; !isOld || !isSameFile {
+		p.History = h.withFile(news)
+	}
+
 	p.MayUndo = isOld && !(isSameFile && slices.EqualFunc(h.Students, r.History.Students, haveSameCell))
-	p.IsNoDownload = b.omitsRows() && b.download.checksum == r.History.LastFile.Checksum
-	p.Outcome = p.account()
-	p.Outcome.Changed, p.Outcome.IsPrecaution = len(changed), repeats > 0 && repeats == len(changed)
-	p.Outcome.IsSameFile, p.Outcome.IsWithOldDownload = isSameFile, isSameFile && isOld
+	lastFiles := []string{r.History.LastFile.Checksum, r.History.Finished}
+	p.IsNoDownload = b.omitsRows() && slices.Contains(lastFiles, b.download.checksum)
+
+	o := p.account()
+	o.Changed, o.IsPrecaution = len(changed), repeats > 0 && repeats == len(changed)
+	o.IsSameFile = isSameFile && h.LastFile.Checksum == r.History.Finished
+	o.IsWithOldDownload = o.IsSameFile && isOld
+	p.Outcome = o
 }
 
 func haveSameCell(a, b Student) bool { return a.Key == b.Key && valueOf(a.Cell) == valueOf(b.Cell) }
 
 func checksum(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
 
-// canWrite reports whether a decision takes effect in this run. If only an earlier run has had the
-// gradebook, it must wait for the next one that has.
-func (r *Register) canWrite(s *Student) bool {
-	return s.hasRow || !r.hasGradebook() && r.adjustments != nil
-}
-
-// isPending reports whether a student's cell is to change, but not in this run.
-func (p *Plan) isPending(s *Student) bool {
-	d := p.decisions[s]
-	return d.action == write && d.reason != repeated && !p.register.canWrite(s)
-}
-
-// cellAfter returns a student's score after the import, or "". If no run has had a gradebook, it is the
-// adjusted score.
+// cellAfter returns a student's score after the import, or "". Without a gradebook, it is the adjusted score.
 func (p *Plan) cellAfter(s *Student) string {
-	r, d := p.register, p.decisions[s]
-	switch {
-	case r.canWrite(s) && (d.action == write || d.reason == current && !d.isKept):
-		return r.scale.format(d.after)
-	case d.before == empty:
+	if p.register.Maximum() == 0 {
 		return ""
-	case d.before != valueOf(s.Cell): // Moodle shows fewer decimal places than it has.
-		return r.scale.format(d.before)
 	}
-	return s.Cell
+	return p.register.scale.format(p.decisions[s].after)
 }
 
-// MayHaveChanged reports whether the page of an upload may differ from the one that was given back with its
-// export: one of its students has had an adjustment, or the import changes their row.
-func (p *Plan) MayHaveChanged(upload string) bool {
-	_, isAdjusted := slices.BinarySearch(p.History.Adjustments.Uploads, upload)
-	return isAdjusted || p.changed[upload]
+// AboveMaximum lists the students whose score is above the maximum.
+func (p *Plan) AboveMaximum() []Remark {
+	var remarks []Remark
+	scale := p.register.scale
+	for _, s := range p.register.students {
+		if score := p.decisions[s].after; plain(scale.Maximum).isBelow(score) {
+			remarks = append(remarks, s.alert(scale.inPoints(score)))
+		}
+	}
+	return remarks
 }

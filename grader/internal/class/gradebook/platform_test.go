@@ -5,19 +5,23 @@ import (
 	"encoding/csv"
 	"fmt"
 	"maps"
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
-	"testing"
 	"time"
 
 	"muster/grader/internal/class/export"
 )
 
-// A site is a small model of a learning platform, with one assignment of 20 points. Its students have the
+// A site is a small model of a learning platform, with one assignment. Its students have the
 // ids 1 to siteSize.
 type site struct {
-	kind siteKind
+	kind    siteKind
+	maximum float64
+
+	// gone marks the students who have left. Their scores are there again if they come back.
+	gone map[int]bool
 
 	// scores lacks the students whose cell is empty.
 	scores map[int]float64
@@ -51,7 +55,8 @@ var siteKinds = []siteKind{canvasSite, moodleSite, germanSite, listSite}
 
 func newSite(kind siteKind) *site {
 	return &site{
-		kind: kind, scores: map[int]float64{}, comments: map[int]string{}, modified: map[int]time.Time{},
+		kind: kind, maximum: 20, gone: map[int]bool{},
+		scores: map[int]float64{}, comments: map[int]string{}, modified: map[int]time.Time{},
 		now: time.Date(2027, time.January, 4, 9, 0, 0, 0, time.UTC),
 	}
 }
@@ -59,6 +64,7 @@ func newSite(kind siteKind) *site {
 func (s *site) clone() *site {
 	c := *s
 	c.scores, c.comments, c.modified = maps.Clone(s.scores), maps.Clone(s.comments), maps.Clone(s.modified)
+	c.gone = maps.Clone(s.gone)
 	return &c
 }
 
@@ -73,9 +79,24 @@ func (s *site) tick() time.Time {
 // cell returns a student's score without zeros at its end, or "".
 func (s *site) cell(id int) string {
 	if score, ok := s.scores[id]; ok {
-		return strconv.FormatFloat(score, 'f', -1, 64)
+		return strconv.FormatFloat(hundredths(score), 'f', -1, 64)
 	}
 	return ""
+}
+
+func hundredths(score float64) float64 { return math.Round(100*score) / 100 }
+
+// setMaximum changes what the assignment is worth. Moodle can rescale the scores, and then has more decimal
+// places than it shows.
+func (s *site) setMaximum(maximum float64, rescales bool) {
+	s.tick()
+	for id := range s.scores {
+		if rescales {
+			s.scores[id] *= maximum / s.maximum
+			s.modified[id] = s.now
+		}
+	}
+	s.maximum = maximum
 }
 
 // enter fills or clears a cell.
@@ -92,7 +113,7 @@ func (s *site) class() (export.Roster, Options) {
 	if s.isMoodle() {
 		class.Platform = export.Moodle
 	} else if s.kind == listSite {
-		class.Platform, options = export.Folders, Options{ID: "id", Grade: "lab", Maximum: 20}
+		class.Platform, options = export.Folders, Options{ID: "id", Grade: "lab", Maximum: s.maximum}
 	}
 
 	for id := 1; id <= siteSize; id++ {
@@ -114,7 +135,7 @@ func (s *site) download() savedFile {
 	rows := [][]string{{"id", "name", "lab"}}
 	switch {
 	case s.kind == canvasSite:
-		rows = [][]string{{"Student", "ID", "Section", "Lab (7)"}, {"Points Possible", "", "", "20.00"}}
+		rows = [][]string{{"Student", "ID", "Section", "Lab (7)"}, {"Points Possible", "", "", fmt.Sprintf("%.2f", s.maximum)}}
 	case s.isMoodle():
 		rows = [][]string{{
 			"Identifier", "Full name", "Status", "Grade", "Maximum", "Can be changed",
@@ -123,7 +144,9 @@ func (s *site) download() savedFile {
 	}
 
 	for id := 1; id <= siteSize; id++ {
-		rows = append(rows, s.row(id))
+		if !s.gone[id] {
+			rows = append(rows, s.row(id))
+		}
 	}
 	var content bytes.Buffer
 	csv.NewWriter(&content).WriteAll(rows)
@@ -131,9 +154,9 @@ func (s *site) download() savedFile {
 }
 
 func (s *site) row(id int) []string {
-	name, score, maximum, date := fmt.Sprint("s", id), "", "20.00", "-"
+	name, score, maximum, date := fmt.Sprint("s", id), "", fmt.Sprintf("%.2f", s.maximum), "-"
 	if number, ok := s.scores[id]; ok {
-		score = fmt.Sprintf("%.2f", number)
+		score = fmt.Sprintf("%.2f", hundredths(number))
 	}
 	if modified, ok := s.modified[id]; ok {
 		date = modified.Format(englishLayout)
@@ -145,7 +168,7 @@ func (s *site) row(id int) []string {
 	case listSite:
 		return []string{fmt.Sprint(id), name, score}
 	case germanSite:
-		score, maximum = strings.Replace(score, ".", ",", 1), "20,00"
+		score, maximum = strings.Replace(score, ".", ",", 1), strings.Replace(maximum, ".", ",", 1)
 		if date != "-" {
 			date = s.modified[id].Format("Montag, 2. Januar 2006, 15:04")
 		}
@@ -156,7 +179,7 @@ func (s *site) row(id int) []string {
 var digits = regexp.MustCompile(`\d+$`)
 
 // upload imports a file, without the row of the student skip.
-func (s *site) upload(t *testing.T, file []byte, skip int) {
+func (s *site) upload(t tester, file []byte, skip int) {
 	t.Helper()
 	rows, err := csv.NewReader(bytes.NewReader(file)).ReadAll()
 	if err != nil || bytes.Contains(file, []byte(`\`)) {
@@ -176,7 +199,7 @@ func (s *site) upload(t *testing.T, file []byte, skip int) {
 	}
 }
 
-func (s *site) uploadToMoodle(t *testing.T, id int, score, date, comment string) {
+func (s *site) uploadToMoodle(t tester, id int, score, date, comment string) {
 	asOf, err := time.Parse(englishLayout, date)
 	if err != nil {
 		asOf, _ = time.Parse(time.RFC3339, date)
@@ -186,7 +209,7 @@ func (s *site) uploadToMoodle(t *testing.T, id int, score, date, comment string)
 	}
 
 	if strings.Contains(score, ",") {
-		t.Errorf("Moodle may drop the fraction of %s", score)
+		t.Fatalf("Moodle may drop the fraction of %s", score)
 	}
 	if score != "" && score != s.cell(id) {
 		s.enter(id, score)

@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,11 +16,15 @@ type Class struct {
 	// Absent marks the names of those that this run's export lacks.
 	Absent map[string]bool
 
-	// Book is the gradebook of this run, or nil. Without one, the cells are those of the History.
+	// Before has the checksum that each upload had in the last run, keyed by its name.
+	Before map[string]string
+
+	// Book is the gradebook of this run, or nil. Without one, the rows are those of the History, and
+	// Register.Plan needs a History without any.
 	Book    *Book
 	History History
 
-	// Points is what the course is worth. It is the scale of the scores if no run has had a gradebook.
+	// Points is what the course is worth. It is the scale of the scores if there is no gradebook.
 	Points int
 
 	// Layout is that of the file of adjustments. Only Plan.OfferFor needs it.
@@ -35,21 +38,34 @@ type Register struct {
 	students []*Student
 	scale    Scale
 
+	// checksums is like Class.Before, but for this run.
+	checksums map[string]string
+
 	adjustments []Adjustment
 
 	// unused has the adjustments of students who have left.
 	unused []Adjustment
+
+	// isWithheld is keyed by the names of the uploads. withheldBy is pastAdjustments.Withheld for the next run.
+	isWithheld map[string]bool
+	withheldBy map[string][]export.Upload
 }
 
 // NewRegister returns the register of a class with the given adjustments. An error names the line of one.
 func NewRegister(c Class, adjustments []Adjustment) (*Register, error) {
-	r := &Register{Class: c, scale: c.History.Scale, adjustments: adjustments}
+	r := &Register{
+		Class: c, scale: Scale{Maximum: float64(c.Points)}, adjustments: adjustments,
+		checksums: map[string]string{}, isWithheld: map[string]bool{}, withheldBy: map[string][]export.Upload{},
+	}
+	for _, u := range c.Uploads {
+		r.checksums[u.Name] = u.Checksum
+	}
+
 	rows := c.History.Students
 	if c.Book != nil {
 		rows, r.scale = c.Book.students(), c.Book.scale
 	}
-	r.scale.Maximum = cmp.Or(r.scale.Maximum, float64(c.Points))
-	r.students = listStudents(rows, c.Uploads, c.Book == nil)
+	r.students = listStudents(slices.Concat(rows, c.whoHasLeft(rows)), c.Uploads, c.Book == nil)
 	r.directory = newDirectory(r.students)
 
 	if c.Book != nil && c.Book.worksheet != nil {
@@ -82,17 +98,19 @@ func (r *Register) addTeamNumbers() {
 // adjust gives an adjustment to the students whom it names. earlier has the names of earlier runs.
 func (r *Register) adjust(a Adjustment, earlier *directory) error {
 	students, err := r.find(a.student)
+	var formerly []*Student
 	if meanings := earlier.meanings[nameKey(a.student)]; errors.Is(err, errNobody) && meanings != nil {
-		students, err = r.successorsOf(meanings[len(meanings)-1]), nil
+		formerly = meanings[len(meanings)-1]
+		students, err = r.successorsOf(formerly), nil
 	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case students == nil:
+	}
+
+	if !slices.ContainsFunc(students, func(s *Student) bool { return !s.HasLeft }) {
 		r.unused = append(r.unused, a)
-	case a.verb == set && a.amount > r.scale.Maximum:
-		return fmt.Errorf("%v is above the maximum of %v points: write the score on that scale. "+
-			"For extra credit, set the maximum, and add the rest in a second row", a.amount, r.scale.Maximum)
+	} else if err := r.scale.checkAmount(a); err != nil {
+		return err
 	}
 
 	for _, s := range students {
@@ -102,20 +120,31 @@ func (r *Register) adjust(a Adjustment, earlier *directory) error {
 		}
 		s.adjustments = append(s.adjustments, a)
 	}
+	if a.verb == withhold {
+		r.withholdUploads(a, slices.Concat(students, formerly))
+	}
 	return nil
 }
 
-// successorsOf returns those students of an earlier run who are still there, perhaps under other names.
-func (r *Register) successorsOf(earlier []*Student) []*Student {
-	isEarlier := func(s *Student) bool {
-		return slices.ContainsFunc(earlier, func(e *Student) bool {
-			return len(e.IDs) > 0 && len(s.IDs) > 0 && isSame(e.IDs[0], s.IDs[0])
-		})
+// checkAmount returns an error if an adjustment gives more points than there are. They are probably meant for
+// another scale.
+func (s Scale) checkAmount(a Adjustment) error {
+	if a.verb == deduct || a.isPercent || a.amount <= s.Maximum {
+		return nil
 	}
 
+	err := fmt.Errorf("%v is above the maximum of %v points: write the amount on that scale", a.amount, s.Maximum)
+	if a.verb == set {
+		return fmt.Errorf("%w. For extra credit, set the maximum, and add the rest in a second row", err)
+	}
+	return err
+}
+
+// successorsOf returns those students of an earlier run who are still known, perhaps under other names.
+func (r *Register) successorsOf(earlier []*Student) []*Student {
 	var found []*Student
 	for _, s := range r.students {
-		if isEarlier(s) {
+		if slices.ContainsFunc(earlier, s.isSamePerson) {
 			found = append(found, s)
 		}
 	}
@@ -142,7 +171,7 @@ func (r *Register) known() []Student {
 // decides none.
 func (r *Register) IsSet(upload string) bool {
 	for _, s := range r.ofUpload[upload] {
-		if _, isSet := s.lastSet(); !isSet {
+		if !s.has(set) {
 			return false
 		}
 	}
@@ -165,13 +194,21 @@ func (r *Register) UploadOf(typed string) (string, error) {
 	return students[0].Upload, nil
 }
 
-// Students returns everybody in the class. If typed is not "", it returns only the student or the team with that id
-// or name, as in an adjustment.
-func (r *Register) Students(typed string) ([]*Student, error) {
-	if typed == "" {
-		return r.students, nil
+// Students returns everybody in the class who has not left. If typed is not "", it returns only the student or the
+// team with that id or name, as in an adjustment.
+func (r *Register) Students(typed string) (students []*Student, err error) {
+	if students = r.students; typed != "" {
+		if students, err = r.find(typed); err != nil {
+			return nil, err
+		}
 	}
-	return r.find(typed)
+
+	students = slices.DeleteFunc(slices.Clone(students), func(s *Student) bool { return s.HasLeft })
+	if len(students) == 0 {
+		return nil, fmt.Errorf("%q has left: the last gradebook has no such row. If that is wrong, "+
+			"grade the class with a whole download", typed)
+	}
+	return students, nil
 }
 
 // HasTeams reports whether an upload is known to be the work of several students.
@@ -179,13 +216,10 @@ func (r *Register) HasTeams() bool {
 	return slices.ContainsFunc(r.students, func(s *Student) bool { return len(r.ofUpload[s.Upload]) > 1 })
 }
 
-// hasGradebook reports whether this run or an earlier one has a gradebook.
-func (r *Register) hasGradebook() bool { return r.Book != nil || r.History.Students != nil }
-
 // Maximum returns the maximum of Standing.Cell. It is 0 if nobody has a cell, since there is neither a
 // gradebook nor an adjustment.
 func (r *Register) Maximum() float64 {
-	if !r.hasGradebook() && r.adjustments == nil {
+	if r.Book == nil && r.adjustments == nil {
 		return 0
 	}
 	return r.scale.Maximum

@@ -81,7 +81,15 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"withholding lowers nothing":      {first, "80 50 80 withhold,", "80 50 80"},
 		"it is written before a 0":        {"- - - add,0", "0 - 0 add,0", "0 80 80 add,0"},
 		"a bonus forgives no copying":     {first, "80 80 80", "0 80 0 add,1"},
-		"the 0 comes back":                {"0 80 64 deduct,20%", "64 80 0", "0 80 80 add,0"},
+		"the 0 does not come back":        {"0 80 64 deduct,20%", "64 80 80", "80 80 0 set,0"},
+		"nor does it after a set":         {"0 - 50 set,50", "50 - 0 set,0", "0 80 80"},
+		"nor while it is withheld":        {"0 80 64 deduct,20%", "64 80 64 withhold,", "- 80 - withhold,", "- 80 80"},
+		"nor over a score that is kept":   {"0 80 64 deduct,20%", "64 - 80"},
+		"it does without a program":       {"0 - 50 set,50", "50 - 0", "0 80 0"},
+		"it stays without an import":      {"0 80 64 deduct,20%", "0 80 0", "0 80 0"},
+		"a set hides a mistaken run":      {"- 50 60 set,60", "60 100 60 set,60", "60 50 60 set,60", "60 50 50"},
+		"so does a score of 0":            {"- 5 0 deduct,30", "0 25 0 deduct,30", "0 5 5"},
+		"so does a withheld cell":         {first, "80 100 100", "- 80 - withhold,", "- 80 80"},
 		"a person's score comes back":     {"15 5 18 set,18", "18 5 19 set,19", "19 5 15 add,2", "15 90 15"},
 		"a second set is taken back":      {"- 5 8 set,8", "2 5 2 set,8", "2 5 8 set,8;set,8,again", "8 5 2 set,8"},
 		"it sets a score once":            {"15 5 18 set,18", "18 5 18 set,18", "15 5 15 set,18"},
@@ -217,7 +225,7 @@ func TestStudentsWhoLeaveOrChangeTheirName(t *testing.T) {
 	want := []Remark{
 		{Name: "Ann Fox (1)", Upload: "1", Detail: "The program earns 50 of 100 points. Minus 5, which makes 45. " +
 			"The result is 45 of 100 points."},
-		{Name: "Bob Ray", Detail: "Line 3 has no effect, since this student has left."},
+		{Name: "Bob Ray", Detail: "Line 3 changes no score, since this student has left."},
 	}
 	for range 2 {
 		plan := r.fill(t, after, Options{}, roster(export.Canvas, upload("1")), points{"1": 50})
@@ -255,8 +263,11 @@ func TestRowsThatDoNotFitTheClass(t *testing.T) {
 	class := roster(export.Canvas, upload("2"))
 
 	for rows, want := range map[string]string{
-		"2,set,80,\n": "line 2: 80 is above the maximum of 20 points",
-		"2,set,20,\n": "Bob Ray (2)",
+		"2,set,80,\n":                "line 2: 80 is above the maximum of 20 points",
+		"2,set,20,\n":                "Bob Ray (2)",
+		"2,add,30,\n":                "line 2: 30 is above the maximum of 20 points",
+		"2,add,20,\n":                "Bob Ray (2)",
+		"2,add,30%,\n2,deduct,30,\n": "Bob Ray (2)",
 		"2,deduct,20%,late\nBob Ray,Deduct,20 %,Late\n":  repeats,
 		"2,deduct,20%,late\nBob Ray,deduct,20%,copied\n": "Bob Ray (2)",
 		"2,deduct,1,late\nBob Ray,deduct,2,late\n":       repeats,

@@ -20,7 +20,7 @@ type Remark struct {
 }
 
 func (s *Student) remark(detail string) Remark {
-	return Remark{Name: s.label(), Detail: detail, Upload: s.Upload}
+	return Remark{Name: s.shownName(), Detail: detail, Upload: s.Upload}
 }
 
 // alert is like remark, but for a list that asks for a decision.
@@ -42,7 +42,7 @@ func (p *Plan) AdjustmentsOf(upload string) []string {
 		for _, a := range s.adjustments {
 			lacksIt := func(member *Student) bool { return !slices.ContainsFunc(member.adjustments, a.isLike) }
 			if slices.ContainsFunc(team, lacksIt) {
-				all = append(all, s.label()+": "+a.inWords())
+				all = append(all, s.shownName()+": "+a.inWords())
 			} else if i == 0 {
 				all = append(all, a.inWords())
 			}
@@ -51,25 +51,21 @@ func (p *Plan) AdjustmentsOf(upload string) []string {
 	return all
 }
 
-// aboutUploads completes remarks whose names are those of uploads.
-func (p *Plan) aboutUploads(remarks []Remark) []Remark {
-	remarks = slices.Clone(remarks)
-	for i, r := range remarks {
-		remarks[i].Upload, remarks[i].Adjustments = r.Name, p.AdjustmentsOf(r.Name)
-	}
-	return remarks
+// aboutUpload is like Student.alert, but for an upload that is listed under its own name.
+func (p *Plan) aboutUpload(upload, detail string) Remark {
+	return Remark{Name: upload, Detail: detail, Upload: upload, Adjustments: p.AdjustmentsOf(upload)}
 }
 
 // Adjusted returns a remark for each student with an adjustment, which says how their score comes about.
 func (p *Plan) Adjusted() []Remark {
 	var remarks []Remark
 	for _, s := range p.register.students {
-		if s.adjustments != nil {
+		if s.adjustments != nil && !s.HasLeft {
 			remarks = append(remarks, s.remark(sentences(p.stepsOf(s))))
 		}
 	}
 	for _, a := range p.register.unused {
-		detail := fmt.Sprintf("Line %d has no effect, since this student has left.", a.line)
+		detail := fmt.Sprintf("Line %d changes no score, since this student has left.", a.line)
 		remarks = append(remarks, Remark{Name: labelOf(a.student, ""), Detail: detail})
 	}
 

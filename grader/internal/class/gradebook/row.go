@@ -7,6 +7,9 @@ type shownCell struct {
 	value    value
 	isLocked bool
 
+	// isMissing is true if the download has no row for the student, and hasLeft if an earlier one had.
+	isMissing, hasLeft bool
+
 	// decimals is the number of decimal places with which the download shows a score.
 	decimals int
 
@@ -20,6 +23,8 @@ func (c shownCell) shows(v value) bool {
 	score, isNumber := v.number()
 	return v == c.value || isNumber && plain(round(score, c.decimals)) == c.value
 }
+
+func (c shownCell) showsEntry(e entry) bool { return c.shows(e.Value) }
 
 // A rowHistory is all that Muster remembers about one row of a gradebook.
 type rowHistory struct {
@@ -50,14 +55,16 @@ type rowHistory struct {
 type entry struct {
 	Value value `json:"value"`
 
-	// Base is the program's score to which the adjustments are applied. After a regrade, it may be more
-	// than the program earns.
-	Base value `json:"base,omitempty"`
+	// After a regrade, the base may be more than the program earns.
+	base
 
 	// Owner says who has filled the cell, apart from adjustments. Unless that is Muster, Entered is what
 	// they have put there.
 	Owner   owner `json:"owner,omitempty"`
 	Entered value `json:"entered,omitempty"`
+
+	// HasReplacedZero is true if a download has shown a score of Muster's in the place of the platform's 0.
+	HasReplacedZero bool `json:"replacedZero,omitempty"`
 
 	// UsedSets has the adjustments that had set the score before Entered came. They do not replace it.
 	UsedSets sets `json:"usedSets,omitempty"`
@@ -86,17 +93,15 @@ func (h rowHistory) enteredBy(o owner, v value) entry {
 	return entry{Value: v, Owner: o, Entered: v, UsedSets: h.Sets}
 }
 
-// observe returns the entry that a cell stands for, and h without what the cell has shown to be past.
-// isWithheld is true if the score is withheld now.
+// observe returns the entry that a cell stands for, and h without what the cell has shown to be past. If the
+// cell may stand for several, the entry has the lowest of their bases, since no download has shown a higher one.
 //
 // isSkipped is true if the cell still has an earlier value, although a later one was imported. It has
-// been cleared or set back, or the platform has skipped it. The entry then has all but the value from the
-// later one.
-func (h rowHistory) observe(c shownCell, isWithheld bool) (e entry, isSkipped bool, rest rowHistory) {
-	isShown := func(e entry) bool { return c.shows(e.Value) }
-	oldest := slices.IndexFunc(h.Entries, isShown)
+// been cleared or set back, or the platform has skipped it. The entry then has the owner of the later one.
+func (h rowHistory) observe(c shownCell, r result) (e entry, isSkipped bool, rest rowHistory) {
+	oldest := slices.IndexFunc(h.Entries, c.showsEntry)
 	if oldest < 0 {
-		e = h.explain(c, isWithheld || h.IsWithheld)
+		e = h.explain(c, r)
 		if c.hasNewBytes {
 			h = h.withShown(e)
 		}
@@ -109,14 +114,20 @@ func (h rowHistory) observe(c shownCell, isWithheld bool) (e entry, isSkipped bo
 	if c.hasNewBytes && h.Entries[0].isScore() {
 		h.Covered = nil
 	}
-	for _, candidate := range slices.Backward(h.possible()) {
-		if isShown(candidate) {
-			return candidate, false, h
-		}
+
+	shown := slices.DeleteFunc(slices.Clone(h.possible()), func(e entry) bool { return !c.showsEntry(e) })
+	if len(shown) == 0 {
+		return h.inDoubt(h.possible()[0], c, r), true, h
 	}
-	e = h.possible()[0]
-	e.Value, e.IsImported = c.value, false
-	return e, true, h
+	e = shown[len(shown)-1]
+	e.base = lowestBase(r, shown...)
+	return e, false, h
+}
+
+// inDoubt returns e with the value of a cell that does not show whether it has had that of e.
+func (h rowHistory) inDoubt(e entry, c shownCell, r result) entry {
+	e.Value, e.base, e.IsImported = c.value, lowestBase(r, h.Entries...), false
+	return e
 }
 
 // withShown returns h with only e among its entries, since a download has shown that.
@@ -129,9 +140,9 @@ func (h rowHistory) withShown(e entry) rowHistory {
 }
 
 // explain returns the entry for a cell that shows none of the Entries.
-func (h rowHistory) explain(c shownCell, isWithheld bool) entry {
+func (h rowHistory) explain(c shownCell, r result) entry {
 	for _, e := range slices.Backward(h.Covered) {
-		if c.shows(e.Value) {
+		if c.showsEntry(e) {
 			return e
 		}
 	}
@@ -139,15 +150,14 @@ func (h rowHistory) explain(c shownCell, isWithheld bool) entry {
 	v := c.value
 	isGiven := func(e entry) bool { return e.Value != empty && e.Owner != platform }
 	isFirst := h.Last == empty && !slices.ContainsFunc(h.Entries, isGiven)
+	isWithheld := r.has(withhold) || h.IsWithheld
 	switch {
 	case isFirst && v == empty:
 		return entry{}
 	case isFirst && v == "0" && !h.IsWithheld: // For a withheld score, a 0 is the verdict.
 		return h.enteredBy(platform, v)
 	case isWithheld && v == empty && len(h.Entries) > 0: // Clearing the cell is a part of withholding it.
-		e := h.Entries[len(h.Entries)-1]
-		e.Value, e.IsImported = empty, false
-		return e
+		return h.inDoubt(h.Entries[len(h.Entries)-1], c, r)
 	}
 	return h.enteredBy(person, v)
 }
@@ -192,11 +202,27 @@ func (h rowHistory) withUpdated(e entry) rowHistory {
 
 // withOnlySets returns h without the sets that are not in force. If one is written again, it is new.
 func (h rowHistory) withOnlySets(inForce sets) rowHistory {
-	h.Sets, h.Entries, h.Covered = h.Sets.among(inForce), slices.Clone(h.Entries), slices.Clone(h.Covered)
+	h.Sets = h.Sets.among(inForce)
+	return h.withEach(func(e *entry) { e.UsedSets = e.UsedSets.among(inForce) })
+}
+
+// withEach returns h with a change to all its entries, even the covered ones.
+func (h rowHistory) withEach(change func(*entry)) rowHistory {
+	h.Entries, h.Covered = slices.Clone(h.Entries), slices.Clone(h.Covered)
 	for _, entries := range [][]entry{h.Entries, h.Covered} {
-		for i, e := range entries {
-			entries[i].UsedSets = e.UsedSets.among(inForce)
+		for i := range entries {
+			change(&entries[i])
 		}
+	}
+	return h
+}
+
+// afterLoss returns the history of a row in a folder that has lost its own. Any value may be a person's, and
+// may have come after any of the sets.
+func afterLoss(c shownCell, r result) rowHistory {
+	h := rowHistory{Sets: r.sets()}
+	if c.value != empty {
+		h.Entries = []entry{h.enteredBy(person, c.value)}
 	}
 	return h
 }

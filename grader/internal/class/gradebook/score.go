@@ -96,6 +96,9 @@ type result struct {
 	Scale
 	program     value
 	adjustments []Adjustment
+
+	// points is what the course is worth.
+	points int
 }
 
 // has reports whether an adjustment has one of the verbs.
@@ -126,11 +129,7 @@ func (r result) adjust(base value) (score value, steps []string) {
 		steps = append(steps, step+a.reasonInWords())
 	}
 
-	limit := plain(r.Maximum)
-	if limit.isBelow(base) { // The assignment was worth more when Muster wrote that score.
-		limit = base
-	}
-	if r.IsCapped && limit.isBelow(score) {
+	if limit := plain(r.Maximum); r.IsCapped && limit.isBelow(score) {
 		return limit, append(steps, "The gradebook takes no score above its maximum.")
 	}
 	return score, steps

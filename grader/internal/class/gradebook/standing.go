@@ -12,8 +12,11 @@ type Standing struct {
 	// "" if they have none, or if their scores differ.
 	Cell string
 
-	// Unwritten is the score that is due to all of them, if their cells stay empty in this run. Otherwise it is "".
-	Unwritten string
+	// CellsDiffer is true if their scores differ.
+	CellsDiffer bool
+
+	// Tags say in a few words why their cells do not simply get Muster's score.
+	Tags []string
 
 	// Words is a sentence for them, with the score that their platform will show. It is "" if the points of
 	// the tests say all.
@@ -25,9 +28,12 @@ type Standing struct {
 	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
 	Steps []string
 
-	// IsWithheld is true if all their scores are withheld, and HasWithheld if one is. Words then has no score,
-	// and is all that they may read.
+	// IsWithheld is true if all their scores are withheld, and HasWithheld if their page is. Words then has no
+	// score, and is all that they may read.
 	IsWithheld, HasWithheld bool
+
+	// HasLeft is true if the gradebook no longer has their rows.
+	HasLeft bool
 }
 
 // StandingOf returns the standing of the students of an upload.
@@ -39,20 +45,24 @@ func (p *Plan) StandingOf(upload string) Standing {
 
 	first := students[0]
 	shared := Standing{
-		Cell: p.cellAfter(first), Unwritten: p.unwrittenScore(first), Steps: p.stepsOf(first), IsWithheld: true,
+		Cell: p.cellAfter(first), Steps: p.stepsOf(first), HasLeft: p.register.hasLeft(upload),
+		IsWithheld: true, HasWithheld: p.register.isWithheld[upload],
 	}
+	if shared.HasWithheld {
+		shared.Tags = []string{explanations[withheld].tag}
+	}
+
 	haveSameSteps := true
 	for _, s := range students {
-		isWithheld := p.resultOf(s).has(withhold)
-		shared.IsWithheld = shared.IsWithheld && isWithheld
-		shared.HasWithheld = shared.HasWithheld || isWithheld
+		shared.IsWithheld = shared.IsWithheld && s.has(withhold)
+		shared.CellsDiffer = shared.CellsDiffer || p.cellAfter(s) != shared.Cell
 		haveSameSteps = haveSameSteps && slices.Equal(p.stepsOf(s), p.stepsOf(first))
-		if valueOf(p.cellAfter(s)) != valueOf(shared.Cell) {
-			shared.Cell = ""
+		if tag := p.decisions[s].explanation().tag; tag != "" && !slices.Contains(shared.Tags, tag) {
+			shared.Tags = append(shared.Tags, tag)
 		}
-		if p.unwrittenScore(s) != shared.Unwritten {
-			shared.Unwritten = ""
-		}
+	}
+	if shared.CellsDiffer {
+		shared.Cell = ""
 	}
 
 	// A team shares its page, and the reason for one member's adjustment is not for the others.
@@ -62,18 +72,10 @@ func (p *Plan) StandingOf(upload string) Standing {
 	shared.Words = p.wordsFor(first, shared, haveSameSteps)
 
 	g := p.grades[upload]
-	isOtherScore := shared.Steps != nil || shared.Cell != "" && p.originOf(first) != fromSteps
+	isOtherScore := shared.Steps != nil || shared.Cell != "" && !p.isExplained(first)
 	isOtherScale := p.register.scale.Maximum != float64(g.Of)
 	shared.DiffersFromTests = shared.Words != "" && g.Of > 0 && (isOtherScore || isOtherScale)
 	return shared
-}
-
-// unwrittenScore returns Standing.Unwritten for one student.
-func (p *Plan) unwrittenScore(s *Student) string {
-	if p.cellAfter(s) != "" || p.resultOf(s).has(withhold) {
-		return ""
-	}
-	return p.register.scale.format(p.decisions[s].due)
 }
 
 // wordsFor returns Standing.Words. first is one of the students.
@@ -86,7 +88,7 @@ func (p *Plan) wordsFor(first *Student, shared Standing, haveSameSteps bool) str
 		return "Your instructor has withheld your score." + reasonsToWithhold(first)
 	case shared.HasWithheld:
 		return "Your instructor has withheld your team's results."
-	case r.program == empty && !isAdjusted, !p.register.hasGradebook() && shared.Steps == nil:
+	case r.program == empty && !isAdjusted, p.register.Book == nil && shared.Steps == nil:
 		return ""
 	case shared.Cell != "":
 		return p.scoreInWords(first)
@@ -109,49 +111,25 @@ func reasonsToWithhold(s *Student) string {
 // scoreInWords returns a sentence that tells a student the score in their cell. If the program and the
 // adjustments do not explain that score, a second sentence does.
 func (p *Plan) scoreInWords(s *Student) string {
-	score := valueOf(p.cellAfter(s))
+	d := p.decisions[s]
 	switch {
-	case excusedText.MatchString(string(score)):
-		return fmt.Sprintf("Your score is %q, which means that you are excused.", score)
-	case !score.isNumber():
-		return fmt.Sprintf("Your score is %q.", score)
+	case excusedText.MatchString(string(d.after)):
+		return fmt.Sprintf("Your score is %q, which means that you are excused.", d.after)
+	case !d.after.isNumber():
+		return fmt.Sprintf("Your score is %q.", d.after)
 	}
-	return strings.TrimSpace("Your score is " + p.resultOf(s).inPoints(score) + ". " + originInWords[p.originOf(s)])
+
+	words := "Your score is " + p.register.scale.inPoints(d.after) + "."
+	if p.isExplained(s) {
+		return words
+	}
+	return words + " " + d.explanation().sentence
 }
 
-// An origin says where the score in a cell comes from.
-type origin int
-
-const (
-	fromSteps         origin = iota // The program and the adjustments explain it.
-	fromEarlierRun                  // The next run with a gradebook will update it.
-	fromEarlierImport               // It stays, although it is not due.
-	fromPlatform                    // It is the 0 for missing work.
-	fromInstructor
-)
-
-// originInWords has a sentence for each origin that needs one.
-var originInWords = map[origin]string{
-	fromEarlierRun:    "It has not been updated yet.",
-	fromEarlierImport: "It has not been updated.",
-	fromPlatform:      "It was there before your work was graded.",
-	fromInstructor:    "Your instructor has set or kept it.",
-}
-
-func (p *Plan) originOf(s *Student) origin {
-	switch d := p.decisions[s]; {
-	case p.isPending(s):
-		return fromEarlierRun
-	case d.reason == skipped, d.reason == orphaned:
-		return fromEarlierImport
-	case d.hasEarlierBase && d.isDue() && s.adjustments == nil:
-		return fromInstructor
-	case d.isDue():
-		return fromSteps
-	case d.isDefault:
-		return fromPlatform
-	}
-	return fromInstructor
+// isExplained reports whether the program and the steps of the adjustments explain the score in a student's cell.
+func (p *Plan) isExplained(s *Student) bool {
+	d := p.decisions[s]
+	return d.isDue() && (!d.hasEarlierBase || s.adjustments != nil)
 }
 
 // stepsOf returns a sentence for what a student's program earns, for each adjustment, and for the result.
@@ -182,7 +160,7 @@ func (p *Plan) stepsOf(s *Student) []string {
 		return append(steps, "There is no score.")
 	}
 	steps = append(steps, "The result is "+r.inPoints(d.due)+".")
-	if !d.isDue() {
+	if !d.isDue() && s.hasRow {
 		steps = append(steps, "It does not replace what the gradebook has.")
 	}
 	return steps

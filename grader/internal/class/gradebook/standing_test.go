@@ -31,7 +31,8 @@ func TestWordsFollowTheDecision(t *testing.T) {
 		"kept":             {steps: []step{{"", 80, ""}, {"80", 50, ""}}, score: "80", why: byInstructor},
 		"kept with a step": {steps: []step{{"", 80, ""}, {"80", 50, "add,1"}}, score: "81"},
 		"a platform's 0":   {steps: []step{{"0", 80, ""}}, score: "0", why: byPlatform},
-		"that 0 restored":  {steps: []step{{"0", 80, "add,0"}, {"80", 80, ""}}, score: "0", why: byPlatform},
+		"that 0 waived":    {steps: []step{{"0", 80, "deduct,5"}, {"75", 80, ""}}, score: "80"},
+		"that 0 repeated":  {steps: []step{{"0", 80, "add,0"}, {"0", 80, ""}}, score: "0", why: byPlatform},
 		"a 15 restored":    {steps: []step{{"15", 80, "set,18"}, {"18", 80, ""}}, score: "15", why: byInstructor},
 	} {
 		var plan Plan

@@ -22,8 +22,9 @@ type Student struct {
 	Upload string `json:"upload,omitempty"`
 	Sender string `json:"sender,omitempty"`
 
-	// Key identifies the student's row in a History. It is "" if the student has no row.
-	Key string `json:"key,omitempty"`
+	// Key identifies the student's row in a History. It is "" if the student has never had one.
+	Key     string `json:"key,omitempty"`
+	HasLeft bool   `json:"left,omitempty"`
 
 	// Cell is the student's score in the gradebook, or "". IsLocked is true if it cannot be changed.
 	Cell     string `json:"cell,omitempty"`
@@ -41,6 +42,26 @@ func (s *Student) label() string {
 	return cmp.Or(labelOf(s.Name, cmp.Or(s.IDs...)), s.Upload)
 }
 
+// shownName returns the name that the student has on all pages. The result is safe to print.
+func (s *Student) shownName() string {
+	if s.Key == "" && s.Name == s.Sender { // Only the export knows the student, and names the upload after them.
+		return s.Upload
+	}
+	return s.label()
+}
+
+// has reports whether the student has an adjustment with a verb.
+func (s *Student) has(v verb) bool { return result{adjustments: s.adjustments}.has(v) }
+
+func (s *Student) hasID(id string) bool {
+	return slices.ContainsFunc(s.IDs, func(other string) bool { return isSame(id, other) })
+}
+
+// isSamePerson reports whether two students, perhaps of different runs, have the same id.
+func (s *Student) isSamePerson(other *Student) bool {
+	return len(s.IDs) > 0 && len(other.IDs) > 0 && isSame(s.IDs[0], other.IDs[0])
+}
+
 // named returns the student with only the fields by which an instructor can name them.
 func (s *Student) named() Student {
 	return Student{Name: s.Name, IDs: s.IDs, Upload: s.Upload, Sender: s.Sender}
@@ -48,7 +69,7 @@ func (s *Student) named() Student {
 
 func (s *Student) addIDs(ids ...string) {
 	for _, id := range ids {
-		if id != "" && !slices.ContainsFunc(s.IDs, func(other string) bool { return isSame(id, other) }) {
+		if id != "" && !s.hasID(id) {
 			s.IDs = append(s.IDs, id)
 		}
 	}
@@ -99,7 +120,7 @@ func (b *Book) students() []Student {
 func (b *Book) keyOf(row []cell) string { return cmp.Or(b.idOf(row), text.Fold(b.label(row))) }
 
 // listStudents returns the students of a gradebook, and the owners of each upload that has no row in it.
-// If link is true, the gradebook is older than the uploads, which may belong to its rows by their ids.
+// If link is true, the gradebook may be older than the uploads, which then belong to its rows by their ids.
 func listStudents(rows []Student, uploads []export.Upload, link bool) []*Student {
 	senders := map[string]string{}
 	for _, u := range uploads {

@@ -3,34 +3,52 @@ package gradebook
 import (
 	"bytes"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"maps"
-	"math"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
+
+	"pgregory.net/rapid"
+
+	"muster/grader/internal/class/export"
 )
 
-// A term is an instructor who works with Muster and a site, and a record of what they have done. Scores that
-// a person makes up end in .37, which none of Muster's does, so that the record can tell whose a cell is.
+// A term is an instructor who works with Muster and a site, and a record of what they have done. Its checks
+// are in promises_test.go.
 type term struct {
-	t    *testing.T
-	rand *rand.Rand
+	t    *rapid.T
 	site *site
-	log  []string
+
+	// indent sets the log of a fork apart.
+	indent string
 
 	history []byte
-	earned  points
 	rows    []termRow
 
-	// last is the download of the last run, and file the last file to import.
-	last savedFile
-	file []byte
+	// worth is what the course is worth, and earned has the points of the programs that were graded.
+	worth  int
+	earned points
 
-	// byHand marks the cells whose value a person has made up, and usedSets the rows that have replaced one.
-	byHand   map[int]bool
-	usedSets map[termRow]bool
+	// serial makes each row and each score of a person unique.
+	serial int
+
+	// last is the download of the last run, file its file to import, and pages its pages to give back.
+	last  savedFile
+	file  []byte
+	pages map[string]string
+
+	// received has the last page that each student has got.
+	received map[string]string
+
+	// byHand has the score that a person has made up, even while a set replaces it. usedSets marks the numbers
+	// of the rows that have changed a cell.
+	byHand   map[int]float64
+	usedSets map[int]bool
+
+	// hadRow marks the students whom a download has had.
+	hadRow map[int]bool
 }
 
 // A termRow is an adjustment. Its number is its reason.
@@ -49,72 +67,104 @@ func (r termRow) String() string {
 	return fmt.Sprintf("s%d,%s,%v%s,row %d\n", r.id, r.verb, r.amount, r.unit, r.number)
 }
 
-// TestRandomTerms plays seeded random terms against each site. A failure prints its term.
-func TestRandomTerms(t *testing.T) {
-	const terms, steps = 20, 30
+func nameOf(id int) string { return fmt.Sprint("s", id) }
 
+// The terms are the same in each run of the tests, unless the command line has other flags for rapid.
+func init() {
+	flag.Set("rapid.seed", "1")
+	flag.Set("rapid.checks", "25")
+	flag.Set("rapid.nofailfile", "true")
+}
+
+// TestRandomTerms plays random terms against each site. A failure prints the shortest term that fails.
+func TestRandomTerms(t *testing.T) {
 	for _, kind := range siteKinds {
-		for seed := range uint64(terms) {
-			t.Run(fmt.Sprint(kind, "/", seed), func(t *testing.T) {
-				t.Parallel()
-				m := &term{
-					t: t, rand: rand.New(rand.NewPCG(seed, 0)), site: newSite(kind), history: []byte("{}"),
-					earned: points{}, byHand: map[int]bool{}, usedSets: map[termRow]bool{},
-				}
-				for range siteSize {
-					m.regrade()
-				}
-				for range steps {
-					m.step()
-				}
-			})
+		t.Run(string(kind), func(t *testing.T) {
+			t.Parallel()
+			rapid.Check(t, func(t *rapid.T) { newTerm(t, kind).play() })
+		})
+	}
+}
+
+func newTerm(t *rapid.T, kind siteKind) *term {
+	m := &term{
+		t: t, site: newSite(kind), history: []byte("{}"), worth: 100, earned: points{}, received: map[string]string{},
+		byHand: map[int]float64{}, usedSets: map[int]bool{}, hadRow: map[int]bool{},
+	}
+	for id := 1; id <= siteSize; id++ {
+		m.grade(id)
+	}
+	m.enterZero()
+	return m
+}
+
+func (m *term) play() {
+	actions := map[string]func(*rapid.T){}
+	for name, step := range map[string]func(){
+		"regrade": m.regrade, "add a row": m.addRow, "add another row": m.addRow, "delete a row": m.deleteRow,
+		"enter a score": m.enterByHand, "enter a 0": m.enterZero, "leave or return": m.leaveOrReturn,
+		"change the maximum": m.changeMaximum, "run": m.runOnly, "run and import": m.runAndImport,
+		"run late work": m.runLateWork, "run with an old download": m.runWithOldDownload, "kill": m.killAndRepeat,
+
+		"check a bonus": m.checkBonus, "check undoing": m.checkUndo, "check the result": m.checkResult,
+		"check skipping": m.checkSkipped, "check a mistaken run": m.checkMistakenRun,
+		"check a maximum": m.checkMaximum, "check the offers": m.checkOffers, "check the pages": m.checkPages,
+	} {
+		actions[name] = func(*rapid.T) { step() }
+	}
+	m.t.Repeat(actions)
+}
+
+func (m *term) note(format string, args ...any) { m.t.Logf(m.indent+format, args...) }
+
+func (m *term) chance(label string) bool { return rapid.Bool().Draw(m.t, label) }
+
+func (m *term) anybody() int { return rapid.IntRange(1, siteSize).Draw(m.t, "student") }
+
+// present returns the students who have not left.
+func (m *term) present() []int {
+	var ids []int
+	for id := 1; id <= siteSize; id++ {
+		if !m.site.gone[id] {
+			ids = append(ids, id)
 		}
 	}
+	return ids
 }
 
-func (m *term) step() {
-	steps := []func(){
-		m.regrade, m.regrade, m.addRow, m.addRow, m.deleteRow, m.enterByHand, m.enterZero,
-		m.runAndImport, m.runAndImport, m.runOnly, m.runWithOldDownload,
-		m.checkBonus, m.checkUndo, m.checkResult, m.checkSkipped,
-	}
-	steps[m.rand.IntN(len(steps))]()
-}
-
-func (m *term) note(format string, args ...any) { m.log = append(m.log, fmt.Sprintf(format, args...)) }
-
-func (m *term) fail(format string, args ...any) {
-	m.t.Helper()
-	m.t.Fatalf("%s\nafter:\n%s", fmt.Sprintf(format, args...), strings.Join(m.log, "\n"))
-}
-
-func (m *term) student() int { return 1 + m.rand.IntN(siteSize) }
+func (m *term) student() int { return rapid.SampledFrom(m.present()).Draw(m.t, "student") }
 
 // fork returns a copy of the term, on which a check can try something.
 func (m *term) fork() *term {
 	c := *m
-	c.site, c.log, c.rows = m.site.clone(), slices.Clone(m.log), slices.Clone(m.rows)
-	c.earned, c.byHand, c.usedSets = maps.Clone(m.earned), maps.Clone(m.byHand), maps.Clone(m.usedSets)
+	c.indent += "    "
+	c.site, c.rows, c.earned = m.site.clone(), slices.Clone(m.rows), maps.Clone(m.earned)
+	c.byHand, c.usedSets = maps.Clone(m.byHand), maps.Clone(m.usedSets)
+	c.received, c.hadRow = maps.Clone(m.received), maps.Clone(m.hadRow)
 	return &c
 }
 
-func (m *term) regrade() {
-	name, n := fmt.Sprint("s", m.student()), 25*m.rand.IntN(6)
-	if m.earned[name] = n; n > 100 {
-		delete(m.earned, name)
+func (m *term) regrade() { m.grade(m.anybody()) }
+
+func (m *term) grade(id int) {
+	const notGraded = -1
+
+	n := rapid.SampledFrom([]int{50, 100, 75, 25, 0, notGraded}).Draw(m.t, "points of "+nameOf(id))
+	if m.earned[nameOf(id)] = n; n == notGraded {
+		delete(m.earned, nameOf(id))
 	}
-	m.note("the programs earn %v", m.earned)
 }
 
 // randomRow returns a row whose amount, if it sets a score, no other row has.
 func (m *term) randomRow() termRow {
-	rows := []termRow{
-		{verb: "add", amount: 0}, {verb: "add", amount: 2}, {verb: "add", amount: 10, unit: "%"},
-		{verb: "deduct", amount: 3}, {verb: "deduct", amount: 20, unit: "%"},
-		{verb: "set", amount: float64(len(m.log)) / 10}, {verb: "withhold"},
-	}
-	row := rows[m.rand.IntN(len(rows))]
-	row.id, row.number = m.student(), len(m.log)
+	m.serial++
+	unit := m.site.maximum / 20
+	row := rapid.SampledFrom([]termRow{
+		{verb: "deduct", amount: 20, unit: "%"}, {verb: "set", amount: unit * (1.1 + float64(m.serial%90)/5)},
+		{verb: "add", amount: 2 * unit}, {verb: "withhold"}, {verb: "add", amount: 0},
+		{verb: "add", amount: 10, unit: "%"}, {verb: "deduct", amount: 3 * unit},
+	}).Draw(m.t, "row")
+	row.id, row.amount, row.number = m.student(), hundredths(row.amount), m.serial
 	return row
 }
 
@@ -127,7 +177,7 @@ func (m *term) add(row termRow) {
 
 func (m *term) deleteRow() {
 	if len(m.rows) > 0 {
-		m.delete(m.rows[m.rand.IntN(len(m.rows))])
+		m.delete(rapid.SampledFrom(m.rows).Draw(m.t, "row"))
 	}
 }
 
@@ -136,91 +186,205 @@ func (m *term) delete(row termRow) {
 	m.note("delete the row %q", row)
 }
 
+// enterByHand enters a score that none of Muster's is like.
 func (m *term) enterByHand() {
-	id, score := m.student(), fmt.Sprint(len(m.log)%20, ".37")
+	m.serial++
+	id, score := m.student(), fmt.Sprint(m.serial%19, ".", 31+m.serial%3*26)
 	m.site.tick()
 	m.site.enter(id, score)
-	m.byHand[id] = true
+	m.byHand[id] = m.site.scores[id]
 	m.note("a person enters %s for s%d", score, id)
 }
 
-// enterZero is the platform's 0 for missing work.
+// isByHand reports whether a cell has the score that a person has made up.
+func (m *term) isByHand(id int) bool {
+	score, isEntered := m.byHand[id]
+	return isEntered && hundredths(score) == hundredths(m.site.scores[id])
+}
+
+// enterZero is the platform's 0 for work that is missing, or that is still to come before the first run.
 func (m *term) enterZero() {
 	id := m.student()
-	if _, hasProgram := m.earned[fmt.Sprint("s", id)]; !hasProgram && m.site.cell(id) == "" {
+	if _, hasProgram := m.earned[nameOf(id)]; (!hasProgram || m.file == nil) && m.site.cell(id) == "" {
 		m.site.tick()
 		m.site.enter(id, "0")
 		m.note("the platform enters 0 for s%d", id)
 	}
 }
 
-// plan returns what a run with a download would do.
-func (m *term) plan(file savedFile, allowed Permissions) *Plan {
-	r := run{}
-	if err := json.Unmarshal(m.history, &r.history); err != nil {
-		m.fail("%v", err)
+func (m *term) leaveOrReturn() {
+	if id := m.anybody(); m.site.gone[id] || len(m.present()) > siteSize-2 {
+		m.site.gone[id] = !m.site.gone[id]
 	}
-	for _, row := range m.rows {
-		r.rows += row.String()
+}
+
+func (m *term) changeMaximum() {
+	m.setMaximum(m.randomMaximum())
+	m.run(Permissions{})
+}
+
+// A change is a new maximum. The course may grow with it, and the site may rescale its scores.
+type change struct {
+	maximum  float64
+	worth    int
+	rescales bool
+}
+
+func (m *term) randomMaximum() change {
+	others := slices.DeleteFunc([]float64{100, 20, 109, 30}, func(other float64) bool { return other == m.site.maximum })
+	c := change{maximum: rapid.SampledFrom(others).Draw(m.t, "maximum"), worth: m.worth}
+	if m.chance("the course grows") {
+		c.worth += 9
+	}
+	c.rescales = m.chance("the site rescales")
+	return c
+}
+
+// setMaximum makes a change. The instructor converts the amounts of the rows.
+func (m *term) setMaximum(c change) {
+	factor := c.maximum / m.site.maximum
+	for i, row := range m.rows {
+		if row.unit == "" {
+			m.rows[i].amount = hundredths(factor * row.amount)
+		}
+	}
+	for id := range m.byHand {
+		if c.rescales {
+			m.byHand[id] *= factor
+		}
+	}
+	m.site.setMaximum(c.maximum, c.rescales)
+	m.worth = c.worth
+	m.note("the maximum changes: %+v", c)
+}
+
+// plan returns what a run with a download would do. Unless late is 0, its export has only that student.
+func (m *term) plan(file savedFile, allowed Permissions, late int) *Plan {
+	class, options := m.site.class()
+	c := Class{Uploads: class.Uploads, Absent: map[string]bool{}, Points: m.worth, Layout: newLayout}
+	m.check(json.Unmarshal(m.history, &c.History))
+
+	var earlier Earlier
+	if late != 0 {
+		earlier.Absent = slices.Delete(slices.Clone(class.Uploads), late-1, late)
+		class.Uploads = []export.Upload{class.Uploads[late-1]}
+	}
+	for _, u := range earlier.Absent {
+		c.Absent[u.Name] = true
 	}
 
-	class, options := m.site.class()
-	book := mustParse(m.t, string(file.content), options, class)
-	book.download.saved = file.saved
-	register, err := r.register(book, class)
-	if err != nil {
-		m.fail("%v", err)
+	var err error
+	c.Book, err = parse(file.content, options, class, earlier)
+	m.check(err)
+	c.Book.download.saved = file.saved
+
+	rows := AdjustmentHeadings + "\n"
+	for _, row := range m.rows {
+		rows += row.String()
 	}
-	return register.Plan(m.earned.grades(), allowed, m.site.tick())
+	adjustments, _, err := ParseAdjustments([]byte(rows))
+	m.check(err)
+	register, err := NewRegister(c, adjustments)
+	m.check(err)
+
+	grades := map[string]Grade{}
+	for name, n := range m.earned {
+		grades[name] = Grade{Points: n, Of: m.worth}
+	}
+	return register.Plan(grades, allowed, m.site.tick())
+}
+
+func (m *term) check(err error) {
+	if err != nil {
+		m.t.Fatal(err)
+	}
+}
+
+func pageOf(plan *Plan, id int) string {
+	standing := plan.StandingOf(nameOf(id))
+	return strings.Join(append([]string{standing.Words}, standing.Steps...), " ")
 }
 
 func (m *term) publish(file savedFile, plan *Plan) {
-	m.history, _ = json.Marshal(plan.History)
-	m.last, m.file = file, plan.File
+	m.last, m.file, m.pages = file, plan.File, map[string]string{}
+	for id := 1; id <= siteSize; id++ {
+		standing := plan.StandingOf(nameOf(id))
+		if !standing.HasWithheld && !standing.HasLeft && plan.GiveBack(nameOf(id), []byte(pageOf(plan, id))) {
+			m.pages[nameOf(id)] = pageOf(plan, id)
+		}
+	}
+	m.history, _ = json.Marshal(plan.Finished())
 }
 
-// run runs Muster with a new download. An ordinary term is asked nothing.
-func (m *term) run(allowed Permissions) *Plan {
+func (m *term) run(allowed Permissions) *Plan { return m.runWith(allowed, 0) }
+
+// runWith runs Muster with a new download. An ordinary term is asked nothing, and knows who has left.
+func (m *term) runWith(allowed Permissions, late int) *Plan {
 	file := m.site.download()
-	plan := m.plan(file, allowed)
-	m.note("run with %+v and a new download of %v", allowed, m.site.scores)
+	plan := m.plan(file, allowed, late)
+	m.note("run with %+v, the late work of s%d, and a new download of %v", allowed, late, m.site.scores)
 	if plan.MayUndo {
-		m.fail("a new download is taken for an old one")
+		m.t.Fatal("a new download is taken for an old one")
+	}
+
+	m.noteRows()
+	for id := 1; id <= siteSize; id++ {
+		hasLeft, isUnknown := m.site.gone[id] && m.hadRow[id], m.site.gone[id] && !m.hadRow[id]
+		if isIn(id, plan.Outcome.Left) != hasLeft || isIn(id, plan.Outcome.Unmatched) != isUnknown {
+			m.t.Fatalf("%v have left, and %v have no row", plan.Outcome.Left, plan.Outcome.Unmatched)
+		}
 	}
 	m.publish(file, plan)
 	return plan
 }
 
-func (m *term) runOnly() { m.run(Permissions{Lower: m.rand.IntN(4) == 0}) }
+func (m *term) noteRows() {
+	for _, id := range m.present() {
+		m.hadRow[id] = true
+	}
+}
+
+func (m *term) runOnly() {
+	m.run(Permissions{Lower: rapid.IntRange(0, 3).Draw(m.t, "3 is --lower") == 3})
+}
 
 func (m *term) runAndImport() {
 	m.runOnly()
 	m.upload(0)
 }
 
-// upload imports the last file, without the row of the student skip. What a person has entered is never
-// replaced unasked: only by a set, and by each only once.
+func (m *term) runLateWork() {
+	if m.file == nil {
+		return
+	}
+	if m.runWith(Permissions{}, m.student()); m.chance("import") {
+		m.upload(0)
+	}
+}
+
+// upload imports the last file, without the row of the student skip, and gives the pages back. What a person
+// has entered is never replaced unasked: only by a set, and by each only once.
 func (m *term) upload(skip int) {
-	before := m.site.clone()
+	before := m.fork()
 	m.site.upload(m.t, m.file, skip)
+	maps.Copy(m.received, m.pages)
 	m.note("import, which gives %v", m.site.scores)
 
 	for id := 1; id <= siteSize; id++ {
-		if before.cell(id) == m.site.cell(id) {
+		if before.site.cell(id) == m.site.cell(id) {
 			continue
 		}
 
 		isAsked := false
 		for _, row := range m.rows {
 			if row.id == id && row.verb == "set" {
-				isAsked = isAsked || !m.usedSets[row]
-				m.usedSets[row] = true
+				isAsked = isAsked || !m.usedSets[row.number]
+				m.usedSets[row.number] = true
 			}
 		}
-		if m.byHand[id] && !isAsked {
-			m.fail("the %s that a person has entered for s%d is replaced", before.cell(id), id)
+		if before.isByHand(id) && !isAsked {
+			m.t.Fatalf("the %s that a person has entered for s%d is replaced", before.site.cell(id), id)
 		}
-		m.byHand[id] = strings.HasSuffix(m.site.cell(id), ".37")
 	}
 }
 
@@ -230,17 +394,32 @@ func (m *term) runWithOldDownload() {
 		return
 	}
 
-	plan := m.plan(m.last, Permissions{})
+	plan := m.plan(m.last, Permissions{}, 0)
 	m.note("run with the last download again; asked: %v", plan.MayUndo)
 	switch isCurrent := bytes.Equal(m.last.content, m.site.clone().download().content); {
 	case !plan.MayUndo && (!bytes.Equal(plan.File, m.file) || !plan.Outcome.IsWithOldDownload):
-		m.fail("the file changes without a question, or is to be imported twice")
+		m.t.Fatal("the file changes without a question, or is to be imported twice")
 	case isCurrent:
 		m.publish(m.last, plan)
 		m.upload(0)
 	case !plan.MayUndo:
 		m.publish(m.last, plan)
 	}
+}
+
+// killAndRepeat ends a run once it has written its history. The same command then has the same file, asks
+// nothing, and calls the file the same only if the instructor has had it before.
+func (m *term) killAndRepeat() {
+	file := m.site.download()
+	killed := m.plan(file, Permissions{}, 0)
+	m.history, _ = json.Marshal(killed.History)
+	m.noteRows()
+
+	plan := m.plan(file, Permissions{}, 0)
+	if plan.MayUndo || !bytes.Equal(plan.File, killed.File) || plan.Outcome.IsSameFile != bytes.Equal(plan.File, m.file) {
+		m.t.Fatalf("after a kill, %q becomes %q, with %+v", killed.File, plan.File, plan.Outcome)
+	}
+	m.publish(file, plan)
 }
 
 // settle runs and imports twice, and returns the second plan.
@@ -250,153 +429,4 @@ func (m *term) settle() *Plan {
 	plan := m.run(Permissions{})
 	m.upload(0)
 	return plan
-}
-
-// checkBonus checks that a bonus never lowers a score.
-func (m *term) checkBonus() {
-	with, without := m.fork(), m.fork()
-	bonus := termRow{id: m.student(), verb: "add", amount: 1, number: len(m.log)}
-	with.add(bonus)
-	with.settle()
-	without.settle()
-
-	if with.site.scores[bonus.id] < without.site.scores[bonus.id] {
-		with.fail("without the bonus, the score is %s", without.site.cell(bonus.id))
-	}
-}
-
-// checkUndo checks that deleting an adjustment undoes it, even with a copy of the download from before it.
-// Only an empty cell cannot come back, and then the student is listed.
-func (m *term) checkUndo() {
-	m = m.fork()
-	orphans := m.settle().Outcome.Orphaned
-	row := m.randomRow()
-	before := m.site.cell(row.id)
-	if isIn(row.id, orphans) {
-		return
-	}
-
-	m.add(row)
-	m.run(Permissions{})
-	m.upload(0)
-	m.delete(row)
-
-	if m.rand.IntN(2) == 0 {
-		for range 2 {
-			copied := savedFile{content: m.last.content, saved: m.site.tick()}
-			m.note("run with a copy of the last download")
-			m.publish(copied, m.plan(copied, Permissions{}))
-		}
-		m.upload(0)
-		if !m.site.isMoodle() && before != "" && m.site.cell(row.id) != before { // Moodle notices the copy.
-			m.fail("with a copy, s%d does not get %s back", row.id, before)
-		}
-	}
-
-	plan := m.settle()
-	isListed := before == "" && isIn(row.id, plan.Outcome.Orphaned) || isIn(row.id, plan.Outcome.Skipped)
-	if m.site.cell(row.id) != before && !isListed {
-		m.fail("s%d does not get %q back", row.id, before)
-	}
-}
-
-func isIn(id int, list []Remark) bool {
-	isAbout := func(r Remark) bool { return strings.HasPrefix(r.Name, fmt.Sprint("s", id, " ")) }
-	return slices.ContainsFunc(list, isAbout)
-}
-
-// checkResult checks that a new download and an import end at the correct cell, or that the student is listed.
-// It also checks that each page has the score of the site.
-func (m *term) checkResult() {
-	plan := m.run(Permissions{})
-	m.upload(0)
-
-	o := plan.Outcome
-	listed := slices.Concat(o.NotLowered, o.Kept, o.Restored, o.Skipped, o.Orphaned, o.LeftOut)
-	for id := 1; id <= siteSize; id++ {
-		got := m.site.cell(id)
-		if want := m.due(id); got != want && !isIn(id, listed) {
-			m.fail("s%d has %q in place of %q, and is not listed", id, got, want)
-		}
-		if page := plan.StandingOf(fmt.Sprint("s", id)).Cell; valueOf(page) != value(got) {
-			m.fail("s%d has %q, but the page has %q", id, got, page)
-		}
-	}
-
-	// With the permissions, nobody is left but those who have no score.
-	m = m.fork()
-	clear(m.byHand)
-	m.run(Permissions{Overwrite: true})
-	m.upload(0)
-	for id := 1; id <= siteSize; id++ {
-		if want := m.due(id); want != "" && m.site.cell(id) != want {
-			m.fail("s%d has %q in place of %q", id, m.site.cell(id), want)
-		}
-	}
-}
-
-// due returns what the guide promises a student, or "" if that is no score.
-func (m *term) due(id int) string {
-	earned, hasScore := m.earned[fmt.Sprint("s", id)]
-	score := float64(earned) / 5
-	for _, row := range m.rows {
-		amount := row.amount
-		if row.unit == "%" {
-			amount *= score / 100
-		}
-
-		switch {
-		case row.id != id:
-		case row.verb == "withhold":
-			return ""
-		case row.verb == "set":
-			score, hasScore = amount, true
-		case row.verb == "add":
-			score += amount
-		case row.verb == "deduct":
-			score = max(0, score-amount)
-		}
-		score = math.Round(100*score) / 100
-	}
-
-	if !hasScore {
-		return ""
-	}
-	if m.site.isMoodle() {
-		score = min(score, 20)
-	}
-	return fmt.Sprint(score)
-}
-
-// checkSkipped checks a cell that keeps its earlier value while the rest of a file is imported. It stays and
-// is listed, in each run, until the instructor confirms it.
-func (m *term) checkSkipped() {
-	m = m.fork()
-	m.run(Permissions{})
-	whole := m.fork()
-	whole.upload(0)
-
-	var changed []int
-	for id := 1; id <= siteSize; id++ {
-		if whole.site.cell(id) != m.site.cell(id) {
-			changed = append(changed, id)
-		}
-	}
-	if len(changed) < 2 {
-		return
-	}
-
-	id := changed[m.rand.IntN(len(changed))]
-	before := m.site.cell(id)
-	m.upload(id)
-	if plan := m.settle(); m.site.cell(id) != before || !isIn(id, plan.Outcome.Skipped) {
-		m.fail("the cell of s%d is written again, or not listed", id)
-	}
-
-	m.byHand[id] = false
-	plan := m.run(Permissions{Skipped: true})
-	m.upload(0)
-	if !maps.Equal(m.site.scores, whole.site.scores) || !isIn(id, plan.Outcome.Retried) {
-		m.fail("want %v, with s%d named", whole.site.scores, id)
-	}
 }

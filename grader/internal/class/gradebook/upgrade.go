@@ -102,6 +102,27 @@ func ConvertHistory(results OldResults) (History, error) {
 	return h.withFile(pending), nil
 }
 
+// Complete returns h with what the histories of Muster 7.0.0 and earlier lack. points is what the course was
+// worth in their last run, or 0. file is the content of that run's file to import, or nil.
+func (h History) Complete(points int, file []byte) History {
+	if t, err := parseTable(file, "", nil); err == nil && h.Platform == "" && t.pointsPossible() != nil {
+		h.Platform = export.Canvas
+	}
+
+	for key, row := range h.Rows {
+		h.Rows[key] = row.withEach(func(e *entry) {
+			if e.Maximum != 0 || h.Scale.Maximum == 0 {
+				return
+			}
+			e.Maximum, e.Points = h.Scale.Maximum, points
+			if plain(e.Maximum).isBelow(e.Score) { // It was earned on a scale that is forgotten.
+				e.Score = empty
+			}
+		})
+	}
+	return h
+}
+
 // ids returns the ids of all rows that old knows. Some may occur twice.
 func (old oldHistory) ids() []string {
 	var ids []string
@@ -165,9 +186,9 @@ func (old oldHistory) convertRow(id string, scale Scale, earned []value) rowHist
 		e.Value = score
 		switch {
 		case !d.Pending || score == d.Written:
-			e.Base = r.baseOf(score, earned)
+			e.Score = r.baseOf(score, earned)
 		case slices.Contains(earned, score):
-			e = entry{Value: score, Base: score}
+			e = entry{Value: score, base: base{Score: score}}
 		default: // The score has come about with other adjustments, or is kept from before a regrade.
 			e = entry{Value: score}
 			isInDoubt = isInDoubt || r.adjustments != nil && len(earned) > 0 && earned[0].isBelow(score)

@@ -60,10 +60,12 @@ var (
 )
 
 func newWorksheet(t *table) (*worksheet, error) {
+	const ifReordered = ". If you have moved or deleted a column, use the worksheet as you have downloaded it"
+
 	if 2*t.count(identifierColumn, identifier) <= len(t.rows) {
 		return nil, errors.New("the export of Moodle needs the grading worksheet, which alone has its participant " +
 			"numbers. Tick \"Offline grading worksheet\" among the feedback types of the assignment, " +
-			"and choose \"Download grading worksheet\"")
+			"and choose \"Download grading worksheet\"" + ifReordered)
 	}
 	for _, row := range t.rows {
 		if !identifier.MatchString(row[identifierColumn].text) {
@@ -92,8 +94,8 @@ func newWorksheet(t *table) (*worksheet, error) {
 		}
 	}
 	if w.grade == noColumn {
-		return nil, errors.New("it has no maximum grade, so the assignment is graded on a scale or not at all. " +
-			"Set its type of grade to \"Point\", and download the worksheet again")
+		return nil, errors.New("it has no maximum beside the grade. If the assignment is graded on a scale or " +
+			"not at all, set its type of grade to \"Point\", and download the worksheet again" + ifReordered)
 	}
 
 	if second := identifierColumn + 1; second != w.status && second != w.grade {

@@ -21,8 +21,8 @@ type concern struct {
 	// Groups divides Who, or is nil.
 	Groups []lossGroup
 
-	// Rows are offered for the file of adjustments.
-	Rows []gradebook.OfferedRow
+	// Offer has rows for the file of adjustments.
+	Offer gradebook.Offer
 
 	// InFull makes the terminal show all names in Who, because their scores are at stake.
 	InFull bool
@@ -37,15 +37,7 @@ type concern struct {
 func (c *concern) add(e Entry, detail string) { c.Who = append(c.Who, e.remark(detail)) }
 
 func (e Entry) remark(detail string) gradebook.Remark {
-	return gradebook.Remark{Name: e.Name, Detail: detail, Upload: e.Name, Adjustments: e.Adjustments}
-}
-
-// remarkAboveRows is like remark, but for a list that offers rows. It says so if one cannot be offered.
-func (e Entry) remarkAboveRows(facts ...string) gradebook.Remark {
-	if e.Offer.LacksName {
-		facts = append(facts, "no row is offered, since the name can mean somebody else")
-	}
-	return e.remark(strings.Join(facts, "; "))
+	return gradebook.Remark{Name: e.Label, Detail: detail, Upload: e.Name, Adjustments: e.Adjustments}
 }
 
 // Concerns returns the concerns that apply to at least one student or file. Those that put many scores
@@ -53,7 +45,7 @@ func (e Entry) remarkAboveRows(facts ...string) gradebook.Remark {
 func (c *Class) Concerns() []concern {
 	const aboutChance = "The answer to the same request changes. " +
 		"Only a rare failure can change the score in a regrade."
-	const aboutLateWork = "That costs points only if a row in " + AdjustmentsFile + " deducts them."
+	const aboutLateWork = "Muster deducts points only for a row in " + AdjustmentsFile + "."
 
 	var (
 		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
@@ -69,15 +61,15 @@ func (c *Class) Concerns() []concern {
 	for _, name := range c.Skipped {
 		skipped.Who = append(skipped.Who, gradebook.Remark{Name: name})
 	}
-	for _, e := range c.Submissions {
+	for _, e := range c.present() {
 		if e.GraderError != "" && e.Score != nil {
 			troubled.add(e, e.GraderError)
 		}
 		if e.Status != "" {
-			untimely.Who = append(untimely.Who, e.remarkAboveRows(text.EscapeLine(e.Status)))
+			untimely.add(e, strings.Join(append([]string{text.EscapeLine(e.Status)}, e.Tags...), "; "))
 		}
 		if e.Late || e.MayBeLate {
-			untimely.Rows = append(untimely.Rows, e.Offer.Deduct...)
+			untimely.Offer.Join(e.ToDeduct)
 		}
 		if e.dependsOnChance {
 			byChance.add(e, "")
@@ -110,25 +102,45 @@ func (c *Class) unsettledScores() []concern {
 			AdjustmentsFile + "."
 		aboutOrphans = "These cells have the score of a row that you have deleted, and Muster has no other. " +
 			"Correct them in your platform, or set their scores again."
-		aboutSets = "These students have handed in other work since you set their score. " +
+		aboutWaived = "You have deleted the row that had replaced the platform's 0, so the program's score counts. " +
+			"To restore the 0, add a row with set,0 to " + AdjustmentsFile + "."
+		aboutOutdated = "These students have handed in other work since you set their score, or added to it. " +
 			"Delete the row, or change its amount or reason to say that it still holds."
+		aboutMaximum = "Check that this is meant as extra credit, and not for another scale or an earlier upload."
 	)
 
-	var skipped, orphaned []gradebook.Remark
-	if c.Gradebook != nil {
-		skipped, orphaned = c.Gradebook.Skipped, c.Gradebook.Orphaned
-	}
+	o := cmp.Or(c.Gradebook, &gradebook.Outcome{})
 	return []concern{
-		{Title: "Cleared, set back or skipped", Why: aboutSkipped, Who: skipped, InFull: true},
-		{Title: "No score to go back to", Why: aboutOrphans, Who: orphaned, InFull: true},
-		{Title: "Set before the upload", Why: aboutSets, Who: c.OutdatedSets, InFull: true},
+		{Title: "Cleared, set back or skipped", Why: aboutSkipped, Who: o.Skipped, InFull: true},
+		{Title: "No score to go back to", Why: aboutOrphans, Who: o.Orphaned, InFull: true},
+		{Title: "The 0 is not restored", Why: aboutWaived, Who: o.Waived, InFull: true},
+		{Title: "Adjusted before the upload", Why: aboutOutdated, Who: c.Outdated, InFull: true},
+		{Title: "Above the maximum", Why: aboutMaximum, Who: c.AboveMaximum},
 	}
+}
+
+// Notices returns a sentence on each fact about the class that is no concern.
+func (c *Class) Notices() []string {
+	var notices []string
+	if c.HasLostHistory {
+		notices = append(notices, "This folder has lost its history.json, so every score in a gradebook now counts "+
+			"as yours, and every set as applied. Muster has filled only empty cells, and lists the others as kept.")
+	}
+
+	if o := c.Gradebook; o != nil && o.Left != nil && !o.IsLeftInDoubt {
+		var names []string
+		for _, r := range o.Left {
+			names = append(names, r.Name)
+		}
+		notices = append(notices, "No longer in the gradebook: "+strings.Join(names, "; ")+".")
+	}
+	return notices
 }
 
 // machineConcerns returns each remark on the grading machine once, with the programs that do not run there.
 func (c *Class) machineConcerns() []concern {
 	var all []concern
-	for _, e := range c.Submissions {
+	for _, e := range c.present() {
 		if e.machine == "" {
 			continue
 		}
@@ -156,7 +168,7 @@ func (c *Class) unusualWork() []concern {
 	)
 
 	usual := c.usualSize()
-	for _, e := range c.Submissions {
+	for _, e := range c.present() {
 		if slices.Contains(e.Mistakes, mistake.HardCoded) {
 			hardCoded.add(e, "")
 		}
@@ -244,6 +256,12 @@ func (c *Class) platformConcerns() []concern {
 			{Title: "Probably teams", Why: aboutTeams, Who: o.Teams},
 			missing,
 		}
+
+		const aboutLeft = "They count as having left, and get no score, page or quiz. " +
+			"If your download is filtered, download the whole gradebook, and grade again."
+		if o.IsLeftInDoubt {
+			all = append(all, concern{Title: "No longer in the gradebook", Why: aboutLeft, Who: o.Left})
+		}
 	}
 
 	if c.Feedback != nil {
@@ -292,6 +310,7 @@ func (c *Class) ChangedCells() []concern {
 		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
 		{Title: "Not lowered", Why: aboutLowering + needsExport, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: aboutAsking + "--lower.", Who: o.Lowered, InFull: true},
+		{Title: "On the new scale", Why: "Muster had written the old scores, for another maximum.", Who: o.Converted},
 		{Title: "Replaced", Why: aboutAsking + "--overwrite.", Who: o.Replaced, InFull: true},
 		{Title: "Restored", Why: aboutRestoring, Who: o.Restored, InFull: true},
 		{

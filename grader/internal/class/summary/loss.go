@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain"
@@ -23,7 +24,7 @@ type loss struct {
 	// IsNamed is true if the programs are known to make the same mistake.
 	IsNamed bool
 
-	// Problem is that of the program to show, and Author is the name of its submission.
+	// Problem is that of the program to show, and Author is the label of its submission.
 	Problem explain.Problem
 	Author  string
 
@@ -87,13 +88,13 @@ func lossFor(level report.Level, r *report.Report) loss {
 
 // addLoss puts the submission that is being added into its group. The group shows its first program that has
 // a listing.
-func (c *Class) addLoss(name string, level report.Level, r *report.Report) {
+func (c *Class) addLoss(label string, level report.Level, r *report.Report) {
 	l := findOrAdd(&c.losses, lossFor(level, r))
 	l.members = append(l.members, len(c.Submissions))
 
 	p, _ := firstProblem(r, level)
 	if l.Author == "" || hasListing(p) && !hasListing(l.Problem) {
-		l.Problem, l.Author = p, name
+		l.Problem, l.Author = p, label
 	}
 }
 
@@ -104,8 +105,8 @@ type lossGroup struct {
 	loss
 	Who []gradebook.Remark
 
-	// Rows is like concern.Rows.
-	Rows []gradebook.OfferedRow
+	// Offer is like concern.Offer.
+	Offer gradebook.Offer
 }
 
 // lossConcern returns the concern about the programs with no points in a level. Its groups are in the
@@ -118,8 +119,8 @@ func (c *Class) lossConcern() concern {
 		group := lossGroup{loss: l}
 		for _, i := range l.members {
 			e := c.Submissions[i]
-			group.Who = append(group.Who, e.remarkAboveRows(c.describeLoss(e)...))
-			group.Rows = append(group.Rows, e.Offer.Add...)
+			group.Who = append(group.Who, e.remark(c.describeLoss(e)))
+			group.Offer.Join(e.ToAdd)
 		}
 		all.Who, all.Groups = append(all.Who, group.Who...), append(all.Groups, group)
 	}
@@ -127,7 +128,7 @@ func (c *Class) lossConcern() concern {
 }
 
 // describeLoss gives the score of a submission, and its further levels without points.
-func (c *Class) describeLoss(e Entry) []string {
+func (c *Class) describeLoss(e Entry) string {
 	var facts []string
 	if score, ok := c.scoreOf(e); ok {
 		facts = append(facts, fmt.Sprintf("%v of %v points", score, c.scale()))
@@ -135,5 +136,5 @@ func (c *Class) describeLoss(e Entry) []string {
 	for _, title := range e.EmptyLevels[1:] {
 		facts = append(facts, fmt.Sprintf(`no points in "%s" either`, title))
 	}
-	return facts
+	return strings.Join(facts, "; ")
 }

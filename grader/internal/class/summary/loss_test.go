@@ -46,7 +46,7 @@ func offered(e Entry) Entry {
 			{Text: "AMOUNT", Blank: "amount", End: ","}, {Blank: "reason", End: "\n"},
 		}}
 	}
-	e.Offer = gradebook.Offer{Add: rows("add"), Deduct: rows("deduct")}
+	e.ToAdd.Rows, e.ToDeduct.Rows = rows("add"), rows("deduct")
 	return e
 }
 
@@ -168,12 +168,13 @@ func TestGroupShowsOneProgramAndOffersRows(t *testing.T) {
 }
 
 func TestStudentWithoutARowIsMarked(t *testing.T) {
-	e := Entry{Upload: of("ann"), Offer: gradebook.Offer{LacksName: true}}
+	offer := gradebook.Offer{LeftOut: []gradebook.Remark{{Name: "Ann Lee", Detail: "locked"}}}
+	e := Entry{Upload: of("ann"), ToAdd: offer, ToDeduct: offer}
 	e.Late, e.Status = true, "late"
 	c := New()
 	c.Add(e, losing(numericOrder))
 
-	if n := strings.Count(written(t, WriteHTML, c), "; no row is offered, since the name"); n != 2 {
+	if n := strings.Count(written(t, WriteHTML, c), "No row is offered for Ann Lee: locked."); n != 2 {
 		t.Errorf("%d of the two lists say so", n)
 	}
 }

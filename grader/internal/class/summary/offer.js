@@ -7,6 +7,17 @@ function asCell(text) {
   return /[,;:\t"]/.test(cell) ? '"' + cell.replaceAll('"', '""') + '"' : cell;
 }
 
+// whyRefused says why Muster would refuse the amount in an input, or returns "". maximum limits the points.
+function whyRefused(amount, maximum) {
+  if (!amount.checkValidity()) {
+    return "First type an amount without a sign, such as 2.5 or 20%.";
+  }
+  if (Number(amount.value.replace(",", ".")) > maximum) {
+    return `That is more than the maximum of ${maximum} points. Type the amount on that scale.`;
+  }
+  return "";
+}
+
 function setUpOffer(offer) {
   const rows = offer.querySelector("pre");
   const status = offer.querySelector("[role=status]");
@@ -24,8 +35,8 @@ function setUpOffer(offer) {
   }
 
   offer.querySelector("button").addEventListener("click", async () => {
-    if (!amount.checkValidity()) {
-      status.textContent = "First type an amount without a sign, such as 2.5 or 20%.";
+    status.textContent = whyRefused(amount, Number(offer.dataset.maximum ?? Infinity));
+    if (status.textContent) {
       amount.focus();
       return;
     }

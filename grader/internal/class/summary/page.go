@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"slices"
 
-	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
@@ -52,8 +51,12 @@ func WriteHTML(w io.Writer, c *Class) error {
 		p.LargestCard = max(p.LargestCard, len(card.By))
 	}
 
-	templates := template.New("").Funcs(pageFunctions).Funcs(template.FuncMap{"scale": c.scale})
-	templates, err := templates.ParseFS(pageFiles, "*")
+	aboutClass := template.FuncMap{
+		"hasGradebook": func() bool { return c.Gradebook != nil },
+		"labelOf":      c.labelOf,
+		"scale":        c.scale,
+	}
+	templates, err := template.New("").Funcs(pageFunctions).Funcs(aboutClass).ParseFS(pageFiles, "*")
 	if err != nil {
 		return err
 	}
@@ -80,24 +83,15 @@ func (p page) ScoreHeading() string {
 	return "Points"
 }
 
-// ScoreInWords returns what that column has for a submission: its score, or why it has none.
+// ScoreInWords returns what that column has for a submission. Its tags say why it has no score, or another.
 func (p page) ScoreInWords(e Entry) string {
-	isAboutEntry := func(r gradebook.Remark) bool { return r.Name == e.Name }
 	switch {
 	case p.Maximum == 0 && e.Score != nil:
 		return fmt.Sprint(e.Points)
-	case e.Cell != "":
-		return e.Cell
-	case e.IsWithheld:
-		return "withheld"
-	case p.Gradebook != nil && slices.ContainsFunc(p.Gradebook.Unmatched, isAboutEntry):
-		return "not in the gradebook"
-	case e.Unwritten != "":
-		return e.Unwritten + ", not in the gradebook"
-	case e.Verdict != report.NotGraded:
+	case e.CellsDiffer:
 		return "no single score"
 	}
-	return ""
+	return e.Cell
 }
 
 // rates is a level's table of pass rates.

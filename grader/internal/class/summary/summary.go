@@ -57,18 +57,26 @@ type Class struct {
 	// Adjusted says for each student with an adjustment how their score comes about.
 	Adjusted []gradebook.Remark `json:"adjusted,omitempty"`
 
-	// OutdatedSets lists the students who have handed in other work since an adjustment has set their score.
-	OutdatedSets []gradebook.Remark `json:"outdatedSets,omitempty"`
+	// Outdated lists the students who have handed in other work since an adjustment has set or raised their score.
+	Outdated []gradebook.Remark `json:"outdatedSets,omitempty"`
+
+	// AboveMaximum lists the students whose score is above Maximum.
+	AboveMaximum []gradebook.Remark `json:"aboveMaximum,omitempty"`
+
+	// HasLostHistory is true if this run has found the folder without its history.
+	HasLostHistory bool `json:"-"`
 
 	// Backup is the path of a zip file with the results of an earlier format that this run has replaced, or "".
 	Backup string `json:"-"`
 
-	// Gradebook is nil if this run has none. KeepsGradebook is then true if an earlier run has filled one.
-	Gradebook      *gradebook.Outcome `json:"gradebook,omitempty"`
-	KeepsGradebook bool               `json:"-"`
+	// Gradebook is nil if there is none.
+	Gradebook *gradebook.Outcome `json:"gradebook,omitempty"`
 
 	// Feedback is nil if the platform does not accept a FeedbackFile.
 	Feedback *Feedback `json:"feedback,omitempty"`
+
+	// labels maps the name of each submission to its Label.
+	labels map[string]string
 
 	hidden hiddenRules
 	losses []loss
@@ -96,18 +104,23 @@ type Feedback struct {
 type Entry struct {
 	export.Upload
 
+	// Label is the name that the student or the team has on all pages. By default, it is Name.
+	Label string `json:"-"`
+
 	// These fields are from the gradebook.Standing of the students.
-	Cell       string   `json:"cell,omitempty"`
-	Unwritten  string   `json:"-"`
-	Steps      []string `json:"adjustments,omitempty"`
-	IsWithheld bool     `json:"withheld,omitempty"`
+	Cell        string   `json:"cell,omitempty"`
+	CellsDiffer bool     `json:"-"`
+	Tags        []string `json:"-"`
+	Steps       []string `json:"adjustments,omitempty"`
+	IsWithheld  bool     `json:"withheld,omitempty"`
+	HasLeft     bool     `json:"left,omitempty"`
 
 	// IsSet is the result of gradebook.Register.IsSet.
 	IsSet bool `json:"set,omitempty"`
 
-	// Adjustments is as in a gradebook.Remark, and Offer has the rows that the instructor may add to those.
-	Adjustments []string        `json:"-"`
-	Offer       gradebook.Offer `json:"-"`
+	// Adjustments is as in a gradebook.Remark, and the offers have the rows that the instructor may add to those.
+	Adjustments     []string        `json:"-"`
+	ToAdd, ToDeduct gradebook.Offer `json:"-"`
 
 	// IsAbsent is true if the submission is from an earlier export.
 	IsAbsent bool `json:"absent,omitempty"`
@@ -190,12 +203,15 @@ func New() *Class {
 		Mistakes:    []Card{},
 		Levels:      []LevelCount{},
 		Same:        [][]string{},
+		labels:      map[string]string{},
 	}
 }
 
 // Add adds a submission. It keeps only a few fields of the report, so that a large class fits into
 // memory.
 func (c *Class) Add(e Entry, r *report.Report) {
+	e.Label = cmp.Or(e.Label, e.Name)
+	c.labels[e.Name] = e.Label
 	e.Work, e.Folder = r.Work, r.Folder
 	e.Verdict = r.Verdict
 	switch {
@@ -225,8 +241,8 @@ func (c *Class) Add(e Entry, r *report.Report) {
 
 	for i, level := range emptyLevels(r) {
 		e.EmptyLevels = append(e.EmptyLevels, level.Title)
-		if i == 0 {
-			c.addLoss(e.Name, level, r)
+		if i == 0 && !e.HasLeft {
+			c.addLoss(e.Label, level, r)
 		}
 	}
 	e.Started = r.InWrittenCode() != nil
@@ -241,6 +257,13 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	}
 	c.Submissions = append(c.Submissions, e)
 }
+
+// present returns the submissions of the students who have not left. Only those can need attention.
+func (c *Class) present() []Entry {
+	return slices.DeleteFunc(slices.Clone(c.Submissions), func(e Entry) bool { return e.HasLeft })
+}
+
+func (c *Class) labelOf(name string) string { return c.labels[name] }
 
 // whyBroken says why a program does not build or start. It begins with the program's own first error.
 func whyBroken(r *report.Report) string {

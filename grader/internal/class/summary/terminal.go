@@ -19,7 +19,7 @@ const (
 	StudentsFolder = "submissions"
 
 	// AdjustmentsFile is the instructor's, and no output.
-	AdjustmentsFile = "adjustments.csv"
+	AdjustmentsFile = gradebook.AdjustmentsFile
 )
 
 // maxRows limits the length of most lists on the terminal. The HTML page shows every row.
@@ -49,6 +49,9 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	s.gradebook(c)
 
 	s.Gap()
+	for _, notice := range c.Notices() {
+		s.Wrap("", notice)
+	}
 	s.Wrap("", c.GradedBy.String())
 	if c.Backup != "" {
 		s.Wrap("", "The earlier results, with any edits of yours, are kept in "+c.Backup)
@@ -56,11 +59,7 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 
 	s.Gap()
 	s.Paste("Open in a browser: " + filepath.Join(dir, PageFile))
-	switch {
-	case c.KeepsGradebook:
-		s.Wrap("", "This run has no --gradebook, so "+GradebookFile+" and the scores at the top of the students' "+
-			"pages are still those of the last run that had one.")
-	case c.Gradebook != nil:
+	if c.Gradebook != nil {
 		s.toImport(c.Gradebook, filepath.Join(dir, GradebookFile))
 	}
 	if c.Feedback != nil {
@@ -191,7 +190,11 @@ func (s *screen) copies(c *Class) {
 	}
 
 	s.table("Possible copies:", len(groups), func(i int) (any, string) {
-		names := text.Truncate(strings.Join(groups[i], ", "), text.Columns)
+		var labels []string
+		for _, name := range groups[i] {
+			labels = append(labels, c.labelOf(name))
+		}
+		names := text.Truncate(strings.Join(labels, ", "), text.Columns)
 		if i == 0 && c.SameAsSolution != nil {
 			names += " (the course's own solution)"
 		}

@@ -1,0 +1,125 @@
+package gradebook
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+)
+
+// An instructor may change an assignment's maximum during a term. Two things then change their scale, each in
+// its own way. A base knows the scale on which it was earned, and is converted whenever it is used. The values
+// of the cells are converted once, and only if the platform has done that too, as Moodle offers to.
+
+// A base is a program's score, to which the adjustments are applied.
+type base struct {
+	Score value `json:"base,omitempty"`
+
+	// Maximum is what the assignment was worth when the score was earned, and Points what the course was.
+	// Either is 0 if it is not known.
+	Maximum float64 `json:"maximum,omitempty"`
+	Points  int     `json:"points,omitempty"`
+}
+
+// on returns b on the scale of a result. The score keeps its share of the maximum: 20 of 20 becomes 100 of 100.
+// But if the course has grown along with the maximum, nobody has earned the new points yet, and the score keeps
+// its own: 80 of 100 becomes 80 of 109.
+func (b base) on(r result) base {
+	if b.Maximum == r.Maximum {
+		return b
+	}
+
+	next := base{Maximum: r.Maximum, Points: r.points}
+	if b.Score != empty {
+		factor := r.Maximum / cmp.Or(b.Maximum, r.Maximum)
+		if factor > 1 && 0 < b.Points && b.Points < r.points {
+			factor = max(1, factor*float64(b.Points)/float64(r.points))
+		}
+		next.Score = b.Score.times(factor, r.program)
+	}
+	return next
+}
+
+// lowestBase returns the lowest base of some entries, on the scale of a result. An empty one is the lowest.
+func lowestBase(r result, entries ...entry) base {
+	rank := func(e entry) float64 {
+		if score, ok := e.on(r).Score.number(); ok {
+			return score
+		}
+		return -1
+	}
+	return slices.MinFunc(entries, func(a, b entry) int { return cmp.Compare(rank(a), rank(b)) }).base
+}
+
+// times returns a score on another scale. Both scales round, so it returns expected if only that rounding tells
+// the two apart: 6.67 of 20 may well be 33.33 of 100.
+func (v value) times(factor float64, expected value) value {
+	score, isNumber := v.number()
+	if !isNumber {
+		return v
+	}
+
+	rounding := (factor + 1) * math.Pow10(-decimals) / 2
+	if other, ok := expected.number(); ok && math.Abs(other-score*factor) < rounding {
+		return expected
+	}
+	return plain(round(score*factor, decimals))
+}
+
+// withMaximum returns h as it is in a gradebook with the given maximum and cells. inForce has each row's sets.
+// Both maps are keyed by Student.Key.
+func (h History) withMaximum(maximum float64, cells map[string]shownCell, inForce map[string]sets) History {
+	if h.Scale.Maximum == 0 || h.Scale.Maximum == maximum {
+		return h
+	}
+
+	factor := maximum / h.Scale.Maximum
+	rescale := func(_ string, v value) value { return v }
+	if h.isRescaled(factor, cells) {
+		rescale = func(key string, v value) value { return v.times(factor, cells[key].value) }
+	}
+
+	h.Rows, h.Files = maps.Clone(h.Rows), slices.Clone(h.Files)
+	for key, row := range h.Rows {
+		row.Last, row.Sets = rescale(key, row.Last), row.Sets.rewritten(factor, inForce[key])
+		h.Rows[key] = row.withEach(func(e *entry) {
+			e.Value, e.Entered = rescale(key, e.Value), rescale(key, e.Entered)
+			e.UsedSets = e.UsedSets.rewritten(factor, inForce[key])
+		})
+	}
+	for i, file := range h.Files {
+		h.Files[i] = newScores{}
+		for key, score := range file {
+			h.Files[i][key] = rescale(key, score)
+		}
+	}
+	return h
+}
+
+// isRescaled reports whether the platform has multiplied its scores by a factor. It does so with all or none, so
+// the majority decides. A cell that fits only the other case is a person's.
+func (h History) isRescaled(factor float64, cells map[string]shownCell) bool {
+	lead := 0
+	for key, c := range cells {
+		isRescaled := func(e entry) bool { return c.shows(e.Value.times(factor, c.value)) }
+		if slices.ContainsFunc(h.Rows[key].Entries, isRescaled) {
+			lead++
+		}
+		if slices.ContainsFunc(h.Rows[key].Entries, c.showsEntry) {
+			lead--
+		}
+	}
+	return lead > 0
+}
+
+// rewritten returns s with the amounts that the instructor has converted by a factor, so that they are no new sets.
+func (s sets) rewritten(factor float64, inForce sets) sets {
+	next := slices.Clone(s)
+	for i, old := range s {
+		isSameShare := func(amount float64) bool { return plain(old).times(factor, plain(amount)) == plain(amount) }
+		if j := slices.IndexFunc(inForce, isSameShare); j >= 0 && !slices.Contains(inForce, old) {
+			next[i] = inForce[j]
+		}
+	}
+	return next
+}
