@@ -1,6 +1,8 @@
 package course
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/course/scenario"
@@ -42,6 +44,27 @@ func (l *loader) checkPublicRule(feature scenario.Feature, name string) (ok bool
 	}
 	return ok
 }
+
+// IsMeantHidden reports whether a feature file outside the course is one that Load would hide, or would refuse
+// because its author seems to expect that. name is the path that the file would have in a handout.
+func IsMeantHidden(name string, content []byte) bool {
+	feature, diagnostics := scenario.ParseExamples(name, content)
+	if diagnostics != nil { // The feature is incomplete, so whatever looks like a tag has to count as one.
+		for _, word := range tagOrComment.FindAllString(scenario.PlainText(content), -1) {
+			if strings.HasPrefix(word, "@") {
+				feature.Tags = append(feature.Tags, scenario.Tag{Name: word})
+			}
+		}
+	}
+
+	isSecret := func(tag scenario.Tag) bool {
+		known, _ := similarTag(tag.Name)
+		return known.name == hiddenTag || secretTag.MatchString(tag.Name)
+	}
+	return slices.ContainsFunc(allTags(feature), isSecret) || !new(loader).checkPublicRule(feature, name)
+}
+
+var tagOrComment = regexp.MustCompile(`(?m)@[^@\s]+|^\s*#.*`)
 
 // checkHiddenLevel adds a diagnostic for each line of a levelFile that has the tag @hidden.
 func (l *loader) checkHiddenLevel(file string, text []byte) {

@@ -43,6 +43,34 @@ func TestRuleThatIsOnlyCalledHidden(t *testing.T) {
 	}
 }
 
+func TestIsMeantHidden(t *testing.T) {
+	const invalid = "\nScenario: Unfinished\nGiven a miracle\n| a table without its end"
+
+	for text, want := range map[string]bool{
+		"@hidden " + ruleA:                              true,
+		"\ufeff@slow@Hiden\r" + ruleA:                   true,
+		"\xff\xfe@\x00h\x00i\x00d\x00d\x00e\x00n\x00":   true,
+		"@hidden_test " + ruleA:                         true,
+		described("@hidden", ""):                        true,
+		described("@instructors-only", ""):              true,
+		described("", "This is @hidden."):               true,
+		ruleA + "@hidden\nExamples:\n| n |\n| 1 |":      true,
+		"Feature: A\n@slow@secret" + invalid:            true,
+		"No Gherkin\n@hidden\nFeature: A":               true,
+		ruleA:                                           false,
+		described("@wip", "A hidden trap."):             false,
+		"# No longer @hidden.\n" + ruleA:                false,
+		"@slow\n  # Not @hidden.\nFeature: A" + invalid: false,
+	} {
+		if got := course.IsMeantHidden("starter/a.feature", []byte(text)); got != want {
+			t.Errorf("got %v for:\n%s", got, text)
+		}
+	}
+	if !course.IsMeantHidden("starter/hidden/a.feature", []byte(ruleA)) {
+		t.Error("the path does not count")
+	}
+}
+
 func TestPublicRuleMaySayHidden(t *testing.T) {
 	features := files{
 		"2-range/level.md":  "# Hidden traps",

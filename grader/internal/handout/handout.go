@@ -126,6 +126,14 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 		if isHandedOut(name) {
 			names = append(names, name)
 		}
+
+		// The programs that are built from the source have the examples.
+		isBuiltIn := name == "starter/"+submission.ExamplesFile && HasSource(h.Source)
+		if isHandedOut(name) || isBuiltIn {
+			if err := checkNotHidden(h.Source, name); err != nil {
+				return nil, err
+			}
+		}
 	}
 	for _, name := range names {
 		if files[name], err = fs.ReadFile(source, name); err != nil {
@@ -151,7 +159,7 @@ func (h Handout) readFrame() (map[string][]byte, error) {
 		return nil, err
 	}
 	for _, name := range names {
-		if file := filepath.Join(h.Source, builtin.FrameFolder, name); path.Ext(name) == ".feature" || isWork(file) {
+		if file := filepath.Join(h.Source, builtin.FrameFolder, name); isFeature(name) || isWork(file) {
 			return nil, fmt.Errorf("%s is a rule or a program, and students would get it: move it elsewhere", file)
 		}
 		if files[name], err = fs.ReadFile(own, name); err != nil {
@@ -169,6 +177,23 @@ func (h Handout) readFrame() (map[string][]byte, error) {
 func isHandedOut(name string) bool {
 	isExercise := slices.Contains(exerciseTypes, path.Ext(name)) && path.Base(name) != submission.ExamplesFile
 	return isExercise && !strings.Contains(name, "/.")
+}
+
+func isFeature(name string) bool { return strings.EqualFold(path.Ext(name), ".feature") }
+
+// checkNotHidden returns an error if a file below dir, which students would get, is meant as a hidden rule.
+func checkNotHidden(dir, name string) error {
+	if !isFeature(name) {
+		return nil
+	}
+
+	file := filepath.Join(dir, name)
+	if content, err := os.ReadFile(file); err == nil && course.IsMeantHidden(name, content) {
+		return fmt.Errorf("%s is marked as hidden, but students would get it. Nothing was changed. "+
+			"Move it into a level in your course's folder features. If students may read it, delete each tag such as "+
+			`@hidden or @secret, and choose a path without "hidden"`, file)
+	}
+	return nil
 }
 
 // isByproduct reports whether a system or an editor has added an entry. Such an entry is neither handed

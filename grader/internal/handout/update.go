@@ -101,7 +101,7 @@ type plan struct {
 }
 
 // planUpdate compares Dir with the files of the new handout. It returns an error if a person's file would be
-// lost, or would be a part of the students' course.
+// lost, would be a part of the students' course, or is a hidden rule.
 func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 	p := plan{doubtful: map[string][]byte{}}
 	if _, err := os.Lstat(h.Archive()); err == nil && !isOwnArchive(h.Archive()) {
@@ -119,6 +119,9 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 		next, isWritten := files[name]
 		isEarlierPage := listErr != nil && strings.HasPrefix(name, "starter/") && isHandedOut(name)
 		if !isWritten && listed[name] == nil && !isInOwnFolder(name) && !isEarlierPage {
+			if err := checkNotHidden(h.Dir, name); err != nil { // The file stays, and Git would publish it.
+				return p, err
+			}
 			continue
 		}
 		if !isWritten {
