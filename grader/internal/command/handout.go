@@ -145,6 +145,11 @@ func (h *handoutCommand) writeRepository(
 
 	isPublished := programs.Build() == h.LastBuild() && strings.TrimRight(h.URL, "/") == h.LastURL()
 	written, err := h.WriteRepository(whole, programs)
+	if written.Backup != "" { // After an error, the next run would no longer know of it.
+		s.Wrap("", "The earlier handout had no list of its files. Those that the update replaces or deletes, "+
+			"with any edits of yours, are kept in "+written.Backup)
+		s.Gap()
+	}
 	if err != nil {
 		return err
 	}
@@ -168,11 +173,6 @@ func (h *handoutCommand) writeRepository(
 		s.Wrap("", "These files of yours are in the folder, but not in the archive:")
 		s.Wrap("  ", text.EscapeLine(strings.Join(written.Others, ", ")))
 	}
-	if written.Backup != "" {
-		s.Gap()
-		s.Wrap("", "The earlier handout had no list of its files. Those that were replaced or deleted, "+
-			"with any edits of yours, are kept in "+written.Backup)
-	}
 
 	s.Gap()
 	h.programs.describe(s, h.Systems)
@@ -180,7 +180,8 @@ func (h *handoutCommand) writeRepository(
 	case h.URL == "":
 		s.Wrap("", "The handout has the grader and the lab in it. Publish only the repository or the archive.")
 	case isPublished:
-		s.Wrap("", "The programs at "+h.URL+" have not changed. Publish only the repository or the archive.")
+		s.Wrap("", "The programs have not changed. If "+h.URL+" already has the files in "+h.ProgramsDir()+
+			", publish only the repository or the archive.")
 	default:
 		s.Wrap("", "The programs are new. First add the files in "+h.ProgramsDir()+" to "+h.URL+
 			", and keep the older ones there. Then publish the repository or the archive.")

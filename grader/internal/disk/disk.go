@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 )
 
 // TemporaryPrefix begins the name of each file or folder that Muster needs only until its work is done.
@@ -29,6 +30,22 @@ func Replace(name string, content []byte, perm fs.FileMode) error {
 		return fmt.Errorf("%s: %w", name, errors.Unwrap(err)) // The error names the temporary file.
 	}
 	return os.Rename(temporary, name)
+}
+
+var temporaryName = regexp.MustCompile(`^` + regexp.QuoteMeta(TemporaryPrefix) + `\d+-\d+$`)
+
+// IsTemporary reports whether a file has a name that Replace gives a new file before it renames it.
+func IsTemporary(name string) bool { return temporaryName.MatchString(filepath.Base(name)) }
+
+// RemoveTemporary removes the files that Replace has left in a folder because its process was killed. It leaves
+// those that it cannot remove, which may be another user's.
+func RemoveTemporary(dir string) {
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if entry.Type().IsRegular() && IsTemporary(entry.Name()) {
+			_ = os.Remove(filepath.Join(dir, entry.Name()))
+		}
+	}
 }
 
 // create writes a new file, and waits until it is on the disk. Any error is an *fs.PathError.

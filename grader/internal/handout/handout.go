@@ -20,6 +20,7 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
+	"muster/grader/internal/disk"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
@@ -74,7 +75,7 @@ func (h Handout) Check() error {
 	// The error can be ignored: Dir may not exist yet, and any other trouble makes writing fail later.
 	entries, _ := readDir(h.Dir)
 	for _, entry := range entries {
-		if entry.Name() != ".git" {
+		if entry.Name() != ".git" && !disk.IsTemporary(entry.Name()) {
 			return fmt.Errorf("%s is no handout, and has %s in it: name a new or empty folder", h.Dir, entry.Name())
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -139,8 +138,7 @@ func (h Handout) LastSystems() []string {
 
 	var systems []string
 	for _, system := range AllSystems {
-		isForSystem := func(name string) bool { return strings.HasSuffix(name, "-"+system+".tar.gz") }
-		if slices.ContainsFunc(slices.Collect(maps.Keys(sums)), isForSystem) {
+		if archiveFor(system, sums) != "" {
 			systems = append(systems, system)
 		}
 	}
@@ -150,7 +148,7 @@ func (h Handout) LastSystems() []string {
 // lastArchive returns a system's archive of the handout in Dir, or nil unless it is there and whole.
 func (h Handout) lastArchive(system string) []byte {
 	sums, _ := readChecksums(filepath.Join(h.Dir, checksumFile))
-	name := archiveName(h.LastBuild(), system)
+	name := archiveFor(system, sums)
 
 	for _, dir := range []string{filepath.Join(h.Dir, programsFolder), h.ProgramsDir()} {
 		archive, _ := os.ReadFile(filepath.Join(dir, name))
@@ -159,6 +157,16 @@ func (h Handout) lastArchive(system string) []byte {
 		}
 	}
 	return nil
+}
+
+// archiveFor returns the name of a system's archive among the checksums of a handout, or "".
+func archiveFor(system string, sums map[string]string) string {
+	for name := range sums {
+		if strings.HasSuffix(name, "-"+system+".tar.gz") {
+			return name
+		}
+	}
+	return ""
 }
 
 func archiveName(build, system string) string { return "muster-" + build + "-" + system + ".tar.gz" }

@@ -2,7 +2,9 @@ package handout
 
 import (
 	"compress/gzip"
+	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path"
@@ -13,6 +15,7 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
+	"muster/grader/internal/disk"
 	"muster/grader/internal/filelist"
 	"muster/grader/internal/text"
 )
@@ -59,6 +62,7 @@ func (h Handout) WriteRepository(c *course.Course, programs Programs) (Written, 
 	if err != nil {
 		return w, err
 	}
+	h.removeLitter()
 	if len(u.doubtful) > 0 {
 		if w.Backup, err = h.backUp(u.doubtful); err != nil {
 			return w, err
@@ -70,10 +74,7 @@ func (h Handout) WriteRepository(c *course.Course, programs Programs) (Written, 
 			return w, err
 		}
 	}
-	if err := h.update(files, u.outdated); err != nil {
-		return w, err
-	}
-	if err := writeArchive(h.Archive(), files); err != nil {
+	if err := h.update(files, u); err != nil {
 		return w, err
 	}
 	w.Others, err = h.otherEntries(files)
@@ -93,8 +94,11 @@ func addLists(files map[string][]byte) {
 
 // A plan says what an update does to the files that are in Dir.
 type plan struct {
-	// outdated names the files to delete.
-	outdated []string
+	// oldPrograms names the archives to delete, and outdated the other files. Some of those may not exist.
+	oldPrograms, outdated []string
+
+	// during is the list for the time of the update. It has the files as they are, and as they will be.
+	during filelist.List
 
 	// doubtful has the files that are replaced or deleted, although no list says that Muster wrote them.
 	doubtful map[string][]byte
@@ -103,7 +107,7 @@ type plan struct {
 // planUpdate compares Dir with the files of the new handout. It returns an error if a person's file would be
 // lost, would be a part of the students' course, or is a hidden rule.
 func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
-	p := plan{doubtful: map[string][]byte{}}
+	p := plan{during: filelist.List{}, doubtful: map[string][]byte{}}
 	if _, err := os.Lstat(h.Archive()); err == nil && !isOwnArchive(h.Archive()) {
 		return p, fmt.Errorf("%s is not from Muster, and would be replaced. Nothing was changed: "+
 			"move that file, and repeat the command", h.Archive())
@@ -115,7 +119,19 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 		return p, err
 	}
 
+	// A run that was stopped may have left the folder of a file that it did not get to write, or has deleted.
+	for name := range listed {
+		if _, err := os.Lstat(filepath.Join(h.Dir, name)); errors.Is(err, fs.ErrNotExist) {
+			p.outdated = append(p.outdated, name)
+		}
+	}
+
 	for _, name := range present {
+		if disk.IsTemporary(name) {
+			p.outdated = append(p.outdated, name)
+			continue
+		}
+
 		next, isWritten := files[name]
 		isEarlierPage := listErr != nil && strings.HasPrefix(name, "starter/") && isHandedOut(name)
 		if !isWritten && listed[name] == nil && !isInOwnFolder(name) && !isEarlierPage {
@@ -124,7 +140,9 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 			}
 			continue
 		}
-		if !isWritten {
+		if !isWritten && isGraderArchive(name) {
+			p.oldPrograms = append(p.oldPrograms, name)
+		} else if !isWritten {
 			p.outdated = append(p.outdated, name)
 		}
 
@@ -136,6 +154,10 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 		if !isKnown && !isGenerated(name, content) {
 			p.doubtful[name] = content
 		}
+		p.during.Set(name, content)
+	}
+	for name, content := range files {
+		p.during[name] = append(p.during[name], filelist.Sum(content))
 	}
 
 	// Without a list, every file that changes is in doubt, so the update goes on and keeps a copy.
@@ -207,30 +229,71 @@ func listNames(names []string) string {
 	return s.String()
 }
 
-// update writes the files, and deletes the outdated ones. The settings come first, so that Check recognises
-// even a half-written handout. The list comes last, since it vouches for the files that are still old.
-func (h Handout) update(files map[string][]byte, outdated []string) error {
-	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil {
+// update carries out a plan, in an order that lets the next run go on from any point at which a kill or a full
+// disk stops this one, whatever the course is by then.
+//
+// The list serves as a write-ahead log: while the files are written, it has both the old and the new checksum of
+// each, so that neither content seems to be a person's. The outdated files go before that, since one may be a rule
+// that is now hidden. The old programs go only once checksumFile names the new ones, since GatherPrograms may have
+// no other copy of them. The settings are written last, so that new programs count as new until the job is done.
+func (h Handout) update(files map[string][]byte, p plan) error {
+	if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err != nil {
+		if err := writeFile(h.Dir, settingsFile, nil); err != nil { // Check recognises a handout by this file.
+			return err
+		}
+	}
+	if err := h.remove(p.outdated); err != nil {
+		return err
+	}
+	if err := writeFile(h.Dir, course.CurrentList, p.during.Bytes()); err != nil {
 		return err
 	}
 
-	for _, name := range outdated {
-		if err := os.Remove(filepath.Join(h.Dir, name)); err != nil {
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if name == checksumFile || name == course.CurrentList || name == settingsFile {
+			continue
+		}
+		if err := writeFile(h.Dir, name, files[name]); err != nil {
+			return err
+		}
+	}
+	if err := writeFile(h.Dir, checksumFile, files[checksumFile]); err != nil {
+		return err
+	}
+	if err := h.remove(p.oldPrograms); err != nil {
+		return err
+	}
+
+	if err := writeArchive(h.Archive(), files); err != nil {
+		return err
+	}
+	if err := writeFile(h.Dir, course.CurrentList, files[course.CurrentList]); err != nil {
+		return err
+	}
+	return writeFile(h.Dir, settingsFile, files[settingsFile])
+}
+
+// remove deletes those of the files in Dir that exist, and the folders above them that are then empty.
+func (h Handout) remove(names []string) error {
+	for _, name := range names {
+		if err := os.Remove(filepath.Join(h.Dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 		for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
 			_ = os.Remove(filepath.Join(h.Dir, dir)) // This removes only an empty folder.
 		}
 	}
-	for name, content := range files {
-		if name == course.CurrentList {
-			continue
-		}
-		if err := writeFile(h.Dir, name, content); err != nil {
-			return err
-		}
+	return nil
+}
+
+// removeLitter removes the temporary files that a killed run has left outside Dir. Those in Dir are outdated files.
+func (h Handout) removeLitter() {
+	disk.RemoveTemporary(h.Source)
+	disk.RemoveTemporary(h.ProgramsDir())
+	disk.RemoveTemporary(filepath.Dir(h.Archive()))
+	if target, err := filepath.EvalSymlinks(h.Archive()); err == nil {
+		disk.RemoveTemporary(filepath.Dir(target))
 	}
-	return writeFile(h.Dir, course.CurrentList, files[course.CurrentList])
 }
 
 // otherEntries returns the names at the top of Dir that belong neither to files nor to toolEntries.

@@ -62,6 +62,69 @@ func TestUpdateDestroysNothing(t *testing.T) {
 	}
 }
 
+// stopAt runs an update that fails at a file, because a folder is in its place for that time.
+func stopAt(t *testing.T, h Handout, name string, programs Programs, rules ...*course.Rule) {
+	t.Helper()
+	file := filepath.Join(h.Dir, name)
+	os.Remove(file)
+	os.MkdirAll(file, 0o777)
+	defer os.Remove(file)
+
+	if _, err := h.WriteRepository(&course.Course{Levels: []*course.Level{{Rules: rules}}}, programs); err == nil {
+		t.Fatal("the update has not stopped")
+	}
+}
+
+// Whatever a stopped run has written, the next one leaves just what a first one would.
+func TestStoppedRunIsFinished(t *testing.T) {
+	const litter = ".muster-12-345"
+	kept, hiddenLater := rule("features/1/a.feature"), rule("features/2/c.feature")
+	last := tree{kept.File: "last", "starter/README.md": "last"}
+
+	fresh := newHandout(t)
+	last.Write(t, fresh.Source)
+	write(t, fresh, kept)
+	want := gradertest.ReadTree(t, filepath.Dir(fresh.Dir))
+
+	for _, name := range []string{".gitattributes", kept.File, hiddenLater.File, "student.mk", checksumFile} {
+		for _, kind := range []string{"first", "update"} {
+			t.Run(kind+" "+name, func(t *testing.T) {
+				t.Parallel()
+				h := newHandout(t)
+				if kind == "update" {
+					write(t, h, kept)
+				}
+				tree{kept.File: "stopped", "starter/README.md": "stopped", "starter/x.md": ""}.Write(t, h.Source)
+				stopAt(t, h, name, Programs{"linux-amd64": []byte("stopped")}, kept, hiddenLater)
+				tree{litter: "", "handout/programs/" + litter: "", "handout-programs/" + litter: "",
+					"handout/starter/" + litter: "def assign_range(topics, members):\n"}.Write(t, filepath.Dir(h.Dir))
+
+				os.Remove(filepath.Join(last.Write(t, h.Source), "starter/x.md"))
+				write(t, h, kept)
+				if diff := cmp.Diff(want, gradertest.ReadTree(t, filepath.Dir(h.Dir))); diff != "" {
+					t.Errorf("(-want +got):\n%s", diff)
+				}
+				if _, err := os.Stat(filepath.Join(h.Dir, "features/2")); err == nil {
+					t.Error("the folder of the hidden rule is left")
+				}
+			})
+		}
+	}
+}
+
+// The handout may have the only copy of a system's programs.
+func TestStoppedRunKeepsThePrograms(t *testing.T) {
+	for _, name := range []string{"go.mod", "student.mk"} {
+		h := newHandout(t)
+		write(t, h)
+		stopAt(t, h, name, Programs{"linux-amd64": []byte("abc"), "linux-arm64": []byte("added")})
+		archive, build := h.lastArchive("linux-amd64"), h.LastBuild()
+		if string(archive) != "abc" || build != "ba7816bf" {
+			t.Errorf("stopped at %s: the archive has %q, and the build is %q", name, archive, build)
+		}
+	}
+}
+
 func TestArchiveHasOnlyMustersFiles(t *testing.T) {
 	h := newHandout(t)
 	write(t, h)

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/disk"
 	"muster/grader/internal/filelist"
 	"muster/grader/internal/student/submission"
 )
@@ -23,7 +24,7 @@ func (h Handout) checkNoWork() error {
 
 	var programs []string
 	for _, name := range present {
-		isMusters := listed[name] != nil || isGraderArchive(name) || h.isEarlierStarter(name)
+		isMusters := listed[name] != nil || isGraderArchive(name) || disk.IsTemporary(name) || h.isEarlierStarter(name)
 		if !isMusters && isWork(filepath.Join(h.Dir, name)) {
 			programs = append(programs, name)
 		}
