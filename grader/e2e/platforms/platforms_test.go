@@ -21,6 +21,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"muster/grader/internal/cli"
 	"muster/grader/internal/command"
 	"muster/grader/internal/gradertest"
 )
@@ -45,9 +46,9 @@ func TestEarlierFormats(t *testing.T) {
 }
 
 // runScripts runs the transcripts in a folder. They have the folders course, moodle-course, right
-// (the solution) and wrong (it sorts the members backwards), the program $GRADER, the exports of a
-// real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine may have
-// only the portable sandbox. They share their builds; see gradertest.ShareBuilds.
+// (the solution) and wrong (it sorts the members backwards), the program $GRADER with its $VERSION, the
+// exports of a real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine
+// may have only the portable sandbox. They share their builds; see gradertest.ShareBuilds.
 //
 //	zip FILE FOLDER      pack what is in a folder
 //	unzip GLOB FOLDER    unpack a zip file, and print its names
@@ -95,6 +96,7 @@ func setUp(env *testscript.Env, goRoot string, folders map[string]string) error 
 	self, err := os.Executable()
 	moodle := filepath.Join(gradertest.Root(), "grader", "e2e", "platforms", "testdata", "moodle")
 	env.Vars = append(os.Environ(), "WORK="+env.WorkDir, "GRADER="+self, "MOODLE="+moodle, "GOROOT="+goRoot)
+	env.Setenv("VERSION", cli.Version)
 	return err
 }
 

@@ -26,8 +26,8 @@ type history struct {
 	// Origins has the Manifest.Clones or the Roster.Assignment of each export that has one, sorted.
 	Origins []string `json:"origins,omitempty"`
 
-	// Courses has the public checksum of each course that a run has graded with, or that the instructor has
-	// confirmed as a handout's, sorted.
+	// Courses has the public checksum of each course that a run has known, or that the instructor has
+	// confirmed as a handout's, sorted. See Run.knownCourses.
 	Courses []string `json:"courses,omitempty"`
 
 	Gradebook gradebook.History `json:"gradebook"`
@@ -85,7 +85,7 @@ func (p *Plan) writeHistory(scores gradebook.History) error {
 	next := history{
 		Format:    format,
 		Origins:   union(r.history.Origins, r.originOf(r.Manifest)),
-		Courses:   union(r.history.Courses, append(p.doubtfulCourses(), r.Manifest.PublicCourse)...),
+		Courses:   union(r.knownCourses(), p.doubtfulCourses()...),
 		Gradebook: scores,
 	}
 

@@ -71,6 +71,9 @@ type Manifest struct {
 	// writes pages without reading the course.
 	Exercise course.Exercise `json:"exercise"`
 
+	// Handouts has the courses that were handed out from the course's folder. It is copied for the same reason.
+	Handouts course.Handouts `json:"handouts,omitempty"`
+
 	// unknown marks the uploads whose checksum is incomplete. Such an upload can change without its
 	// key changing, so it is always graded again.
 	unknown map[string]bool

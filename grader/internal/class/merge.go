@@ -66,6 +66,9 @@ func (manifests Manifests) Whole() Manifest {
 		for _, u := range m.Uploads {
 			whole.Keys[u.Name] = m.Keys[u.Name]
 		}
+		if whole.Handouts == nil { // A shard may have been graded with a copy of the course.
+			whole.Handouts = m.Handouts
+		}
 	}
 	whole.Sort()
 	return whole

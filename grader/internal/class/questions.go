@@ -104,14 +104,18 @@ func (r *Run) aboutScale() []cli.Question {
 	}}
 }
 
+// knownCourses returns the courses whose records raise no doubt: this run's, those that the store knows, and, if this
+// run's is the latest handout, the earlier handouts with the same points.
+func (r *Run) knownCourses() []string {
+	m := r.Manifest
+	return union(r.history.Courses, append(m.Handouts.Equivalents(m.PublicCourse), m.PublicCourse)...)
+}
+
 // doubtfulCourses returns the course of each foreign record, if most records are foreign. A record is foreign
-// unless it names this run's course, or one that the store knows. So neither a correction after the first run
-// nor a few old handouts raise a doubt.
+// unless it names a known course. So neither a correction after the first run nor a few old handouts raise a doubt.
 func (p *Plan) doubtfulCourses() []string {
-	r := p.run
-	isKnown := func(course string) bool {
-		return course == r.Manifest.PublicCourse || slices.Contains(r.history.Courses, course)
-	}
+	r, known := p.run, p.run.knownCourses()
+	isKnown := func(course string) bool { return slices.Contains(known, course) }
 
 	foreign := slices.DeleteFunc(slices.Clone(p.homeCourses), isKnown)
 	if r.Manifest.Shard != Whole || !isMost(len(foreign), len(p.homeCourses)) {
@@ -135,20 +139,43 @@ func (p *Plan) aboutCourse() []cli.Question {
 	}
 	courses := union(foreign)
 	slices.SortStableFunc(courses, func(a, b string) int { return count[b] - count[a] })
-	var named []string
+	m := p.run.Manifest
+	var named, handedOut []string
 	for _, course := range courses[:min(len(courses), maxCourses)] {
 		named = append(named, fmt.Sprintf("%s (%s)", course, text.Count(count[course], "upload")))
+		if m.Handouts.Has(course) {
+			handedOut = append(handedOut, course)
+		}
 	}
 
-	return []cli.Question{{
+	q := cli.Question{
 		Name: ConfirmCourse,
 		Facts: fmt.Sprintf("Of %d uploads from submit, %d were made with another course: %s. "+
-			"Without its hidden rules, this run's course is %s. Usually, this is the wrong folder, "+
-			"or you have edited the course after the last handout.",
-			len(p.homeCourses), len(foreign), text.Enumerate(named), p.run.Manifest.PublicCourse),
+			"Without its hidden rules, this run's course is %s. ",
+			len(p.homeCourses), len(foreign), text.Enumerate(named), m.PublicCourse),
 		Ask:   "Is this the course to grade with?",
 		IfNot: "go to the folder from which you made the handout, or name its course with --features",
-	}}
+	}
+	if handedOut != nil {
+		verb := " was"
+		if len(handedOut) > 1 {
+			verb = " were"
+		}
+		q.Facts += text.Enumerate(handedOut) + verb + " handed out from here, the folder of this run's course. "
+		q.IfNot = "restore the course that the students had, or name a copy of it with --features"
+	}
+
+	switch isLatest := m.Handouts.IsLatest(m.PublicCourse); {
+	case handedOut != nil && isLatest:
+		q.Facts += "This run's course was handed out later, but its rules or their points differ."
+	case handedOut != nil:
+		q.Facts += "This run's course is not the one that was handed out last."
+	case isLatest:
+		q.Facts += "It is the last handout from its folder, where Muster remembers none of the others."
+	default:
+		q.Facts += "Usually, this is the wrong folder, or you have edited the course after the last handout."
+	}
+	return []cli.Question{q}
 }
 
 // aboutDownload returns a question if the gradebook may not show what the platform has now.

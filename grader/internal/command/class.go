@@ -172,7 +172,7 @@ func (c *classCommand) newBatch(
 
 	settings := fmt.Sprintln(c.jobArgs(gradeWords), wordsOfCourse(loaded))
 	manifest := class.NewManifest(all, c.shard, c.terms(loaded, seed, c.disclose), build, settings)
-	manifest.Export, manifest.Exercise = exportPath, loaded.Exercise
+	manifest.Export, manifest.Exercise, manifest.Handouts = exportPath, loaded.Exercise, loaded.ReadHandouts()
 	if e.HasClones() {
 		manifest.Clones = exportPath
 	}

@@ -144,6 +144,7 @@ func (h *handoutCommand) writeRepository(
 	}
 
 	isPublished := programs.Build() == h.LastBuild() && strings.TrimRight(h.URL, "/") == h.LastURL()
+	earlier := h.earlierHandouts(whole)
 	written, err := h.WriteRepository(whole, programs)
 	if written.Backup != "" { // After an error, the next run would no longer know of it.
 		s.Wrap("", "The earlier handout had no list of its files. Those that the update replaces or deletes, "+
@@ -153,12 +154,14 @@ func (h *handoutCommand) writeRepository(
 	if err != nil {
 		return err
 	}
-	if err := h.programs.remember(); err != nil {
-		return err
-	}
-	public, err := grading.LoadCourse(course.Sources{Features: filepath.Join(h.Dir, "features")})
+	public, err := h.loadPublished()
 	if err != nil {
 		return fmt.Errorf("the handout does not work without the hidden rules: %w", err)
+	}
+	if err := cmp.Or(h.programs.remember(), whole.WriteHandouts(earlier.With(whole))); err != nil {
+		s.Wrap("", text.EscapeLine(fmt.Sprintf("The handout is complete, but Muster could not remember it for later "+
+			"runs of handout and class: %v. Repeat the command when that file can be written.", err)))
+		s.Gap()
 	}
 
 	s.Wrap("", fmt.Sprintf("%s is the students' repository: course %s, %v points.", h.Dir, public.Sum, public.Points()))
@@ -190,6 +193,23 @@ func (h *handoutCommand) writeRepository(
 	printWarnings(s, rubricWarnings(whole, coverage))
 	printEarlyWarning(s, coverage.Early)
 	return nil
+}
+
+// loadPublished returns the course that the handout has.
+func (h *handoutCommand) loadPublished() (*course.Course, error) {
+	return grading.LoadCourse(course.Sources{Features: filepath.Join(h.Dir, "features")})
+}
+
+// earlierHandouts returns the courses that were handed out before this run. If the course's folder remembers none,
+// the handout itself may still show the last.
+func (h *handoutCommand) earlierHandouts(whole *course.Course) course.Handouts {
+	earlier := whole.ReadHandouts()
+	if earlier == nil && h.IsComplete() {
+		if last, err := h.loadPublished(); err == nil {
+			return earlier.With(last)
+		}
+	}
+	return earlier
 }
 
 // checkUnsolved returns an error if somebody has done a part of the exercise in the Go starter. Only Muster's

@@ -89,7 +89,20 @@ func addLists(files map[string][]byte) {
 	}
 	list := sums.Bytes()
 	files[course.CurrentList] = list
-	files[fmt.Sprintf("%s/%.12s.txt", course.ListsFolder, filelist.Sum(list))] = list
+	files[ownName(list)] = list
+}
+
+// ownName returns the name of the copy of a list that stays when a student unpacks the next handout.
+func ownName(list []byte) string {
+	return fmt.Sprintf("%s/%.12s.txt", course.ListsFolder, filelist.Sum(list))
+}
+
+// IsComplete reports whether Dir has a handout with a list, and no update of it is under way. An update removes the
+// copy of the list before any rule, and its own list has no copy.
+func (h Handout) IsComplete() bool {
+	list, _ := os.ReadFile(filepath.Join(h.Dir, course.CurrentList)) // No copy has the name of an empty list.
+	_, err := os.Stat(filepath.Join(h.Dir, ownName(list)))
+	return err == nil
 }
 
 // A plan says what an update does to the files that are in Dir.

@@ -96,6 +96,9 @@ func TestStoppedRunIsFinished(t *testing.T) {
 				}
 				tree{kept.File: "stopped", "starter/README.md": "stopped", "starter/x.md": ""}.Write(t, h.Source)
 				stopAt(t, h, name, Programs{"linux-amd64": []byte("stopped")}, kept, hiddenLater)
+				if h.IsComplete() {
+					t.Error("the stopped handout counts as complete")
+				}
 				tree{litter: "", "handout/programs/" + litter: "", "handout-programs/" + litter: "",
 					"handout/starter/" + litter: "def assign_range(topics, members):\n"}.Write(t, filepath.Dir(h.Dir))
 
