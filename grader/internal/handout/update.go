@@ -75,7 +75,8 @@ func (h Handout) WriteRepository(c *course.Course, programs Programs) (Written, 
 		}
 	}
 	if err := h.update(files, u); err != nil {
-		return w, err
+		return w, fmt.Errorf("%w.\n\nThe handout is unfinished. "+
+			"Remove the cause, and repeat the command before you publish anything", err)
 	}
 	w.Others, err = h.otherEntries(files)
 	return w, err
