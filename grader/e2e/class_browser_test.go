@@ -55,7 +55,11 @@ func TestBrowserDecidesForAGroup(t *testing.T) {
 	gradertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".offer button")))
 	gradertest.Await(t, ctx, `document.querySelector(".offer").innerText.includes("First type an amount")`)
 	gradertest.Do(t, ctx,
-		chromedp.SendKeys(chromedp.CSS("[name=amount]"), "30,5"),
+		chromedp.SendKeys(chromedp.CSS("[name=amount]"), "300"),
+		chromedp.Click(chromedp.CSS(".offer button")))
+	gradertest.Await(t, ctx, `document.querySelector(".offer").innerText.includes("more than the maximum of 100")`)
+	gradertest.Do(t, ctx,
+		chromedp.SendKeys(chromedp.CSS("[name=amount]"), "\b,5"),
 		chromedp.SendKeys(chromedp.CSS("[name=reason]"), reason))
 	stepThroughAProgram(t, ctx)
 
