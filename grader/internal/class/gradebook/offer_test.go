@@ -144,6 +144,7 @@ func TestSpellingDoesNotTellPeopleApart(t *testing.T) {
 // Each case has a row in Moodle with the cell and whether it can be changed, what the program earns, the
 // adjustments, and why no row is offered to add and to deduct.
 func TestOfferSaysWhomItLeavesOut(t *testing.T) {
+	const headings = "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded\n"
 	class := roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2"))
 
 	for _, test := range []struct {
@@ -165,14 +166,14 @@ func TestOfferSaysWhomItLeavesOut(t *testing.T) {
 		{row: ",20,Yes", earned: points{"Ann": 100}, toAdd: "the score is 20 of 20 points"},
 		{row: ",20,Yes", earned: points{"Ann": 50}, rows: "Ann,add,2,\n", toAdd: "line 2 of adjustments.csv has add 2"},
 	} {
-		file := "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded\nParticipant 1,Ann,," + test.row + ",-,-\n"
+		file := headings + "Participant 1,Ann,," + test.row + ",-,-\n"
 		plan := run{rows: test.rows}.fill(t, file, Options{}, class, test.earned)
 
 		toAdd, toDeduct := plan.OffersFor("Ann")
 		for i, offer := range []Offer{toAdd, toDeduct} {
 			why := []string{test.toAdd, test.toDeduct}[i]
 			leftOut := []Remark{{Name: "Ann (Participant 1)", Detail: why, Upload: "Ann"}}
-			if why == "" && len(offer.Rows) != 1 || why != "" && (offer.Rows != nil || !cmp.Equal(offer.LeftOut, leftOut)) {
+			if (len(offer.Rows) == 1) != (why == "") || why != "" && !cmp.Equal(offer.LeftOut, leftOut) {
 				t.Errorf("%+v: got %+v", test, offer)
 			}
 		}

@@ -135,7 +135,8 @@ func (s *site) download() savedFile {
 	rows := [][]string{{"id", "name", "lab"}}
 	switch {
 	case s.kind == canvasSite:
-		rows = [][]string{{"Student", "ID", "Section", "Lab (7)"}, {"Points Possible", "", "", fmt.Sprintf("%.2f", s.maximum)}}
+		maximum := fmt.Sprintf("%.2f", s.maximum)
+		rows = [][]string{{"Student", "ID", "Section", "Lab (7)"}, {"Points Possible", "", "", maximum}}
 	case s.isMoodle():
 		rows = [][]string{{
 			"Identifier", "Full name", "Status", "Grade", "Maximum", "Can be changed",

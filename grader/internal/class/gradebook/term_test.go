@@ -231,7 +231,7 @@ type change struct {
 }
 
 func (m *term) randomMaximum() change {
-	others := slices.DeleteFunc([]float64{100, 20, 109, 30}, func(other float64) bool { return other == m.site.maximum })
+	others := slices.DeleteFunc([]float64{100, 20, 109, 30}, func(n float64) bool { return n == m.site.maximum })
 	c := change{maximum: rapid.SampledFrom(others).Draw(m.t, "maximum"), worth: m.worth}
 	if m.chance("the course grows") {
 		c.worth += 9
@@ -416,7 +416,8 @@ func (m *term) killAndRepeat() {
 	m.noteRows()
 
 	plan := m.plan(file, Permissions{}, 0)
-	if plan.MayUndo || !bytes.Equal(plan.File, killed.File) || plan.Outcome.IsSameFile != bytes.Equal(plan.File, m.file) {
+	isTrue := plan.Outcome.IsSameFile == bytes.Equal(plan.File, m.file)
+	if plan.MayUndo || !bytes.Equal(plan.File, killed.File) || !isTrue {
 		m.t.Fatalf("after a kill, %q becomes %q, with %+v", killed.File, plan.File, plan.Outcome)
 	}
 	m.publish(file, plan)
