@@ -11,7 +11,6 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/quiz"
-	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 )
 
@@ -31,18 +30,10 @@ func defineExamine() cli.Command {
 }
 
 // examineCommand is to quiz what grade is to class: it opens and runs one upload, in a process of its own.
+// Its class.Job.Task is a quiz.Task, and it prints the result of quiz.Examine, both as JSON.
 type examineCommand struct {
 	settings
 	trust trust
-}
-
-// An examineTask is the class.Job.Task of an examine command. Its result is a quiz.Finding for each seed, as JSON.
-type examineTask struct {
-	Syllabus quiz.Syllabus
-	Seeds    []uint64
-
-	// Trials say which of the upload's programs was graded.
-	Trials report.Trials
 }
 
 func (c *examineCommand) addFlags(f *pflag.FlagSet) {
@@ -59,7 +50,7 @@ func (c *examineCommand) run(ctx context.Context, std cli.Streams, args []string
 	if job == nil {
 		return errors.New("only the command quiz runs this one")
 	}
-	var task examineTask
+	var task quiz.Task
 	if err := json.Unmarshal(job.Task, &task); err != nil {
 		return err
 	}
@@ -81,7 +72,7 @@ func (c *examineCommand) run(ctx context.Context, std cli.Streams, args []string
 		return errors.New("the graded program is not in the upload: grade the class again")
 	}
 
-	findings, err := quiz.Examine(ctx, program, c.Limits, task.Syllabus, task.Seeds)
+	findings, err := quiz.Examine(ctx, program, c.Limits, task)
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -80,21 +81,21 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	if err != nil {
 		return err
 	}
-	failure, earlier := s.machineError(), s.quiz.Files(dir).Sheets
+	failure, earlier := s.MachineError(), s.Files(dir).Sheets
 	if _, err := os.Stat(earlier); err == nil && failure != nil {
 		return fmt.Errorf("%w\n\nNothing has changed. For sheets without those programs, delete %s", failure, earlier)
 	}
-	files, err := s.quiz.Save(dir)
+	files, err := s.Save(dir)
 	if err != nil {
 		return fmt.Errorf("writing the quiz: %w", err)
 	}
-	return errors.Join(s.print(std.Out, files), failure)
+	return errors.Join(printQuiz(std.Out, s, files), failure)
 }
 
 // prepareSitting returns the sitting with all its sheets.
 func (c *quizCommand) prepareSitting(
 	ctx context.Context, std cli.Streams, store *class.Store, exportPaths []string,
-) (*sitting, error) {
+) (*quiz.Sitting, error) {
 	loaded, err := c.load(std.Invocation, exportPaths...)
 	if err != nil {
 		return nil, err
@@ -104,10 +105,6 @@ func (c *quizCommand) prepareSitting(
 		return nil, err
 	}
 	if q.Seed, err = c.storedSeed(store); err != nil {
-		return nil, err
-	}
-	students, err := store.Students(c.student)
-	if err != nil {
 		return nil, err
 	}
 
@@ -126,52 +123,76 @@ func (c *quizCommand) prepareSitting(
 		exports, all.Uploads = append(exports, e.Roster), append(all.Uploads, e.Uploads...)
 	}
 
-	s := newSitting(q, students, c.student != "")
-	if err := s.findUploads(store, exports); err != nil {
+	s, err := quiz.NewSitting(q, store, exports, c.student)
+	if err != nil {
 		return nil, err
 	}
 	examine, err := c.subprocess([]string{examineName}, loaded, 0, all, slices.Concat(store.Neighbours(), exportPaths))
 	if err != nil {
 		return nil, err
 	}
-	if err := s.examine(ctx, examine, &classProgress{log: std.Err, line: progress}); err != nil {
+
+	counter := classProgress{log: std.Err, line: progress, began: time.Now(), waiting: s.Uploads()}
+	progress.Start("")
+	counter.update()
+	if err := s.AddSheets(ctx, examine, counter.showFinding); err != nil {
 		return nil, errors.New("stopped; no sheet and no key has changed")
 	}
-	s.addSheets()
 	return s, nil
 }
 
-// print says what is to be done with the files, and who has no questions on their own code.
-func (s *sitting) print(w io.Writer, files quiz.Files) error {
+func (p *classProgress) showFinding(name string, f quiz.Finding) {
+	p.graded++
+	if f.Excerpt == nil {
+		p.finish(name, "no questions on the code")
+	} else {
+		p.finish(name, "two questions on the code")
+	}
+}
+
+// printQuiz says what is to be done with the files, and who has no questions on their own code.
+func printQuiz(w io.Writer, s *quiz.Sitting, files quiz.Files) error {
 	const maxNames = 8
 
 	screen := &text.Screen{}
 	screen.Gap()
-	if missing := s.missing(); missing != nil {
+	if missing := s.Missing(); missing != nil {
 		screen.Wrap("", "No export has the upload that was graded for these students, so they are not asked about "+
 			"their code. Name that export too:")
 		screen.List(maxNames, len(missing), "  ", func(i int) { screen.Line("  " + missing[i]) })
 		screen.Gap()
 	}
-	if files.EarlierKey != "" {
-		screen.Wrap("", "The key has changed. For sheets that are already printed, use:")
-		screen.Paste("  " + text.EscapeLine(files.EarlierKey))
+	tellKept := func(words, file string) {
+		if file != "" {
+			screen.Wrap("", words)
+			screen.Paste("  " + text.EscapeLine(file))
+			screen.Gap()
+		}
+	}
+	tellKept("The key has changed. For sheets that are already printed, use:", files.EarlierKey)
+	tellKept("The earlier sheets may have edits of yours, and are kept in:", files.EarlierSheets)
+	if files.IsRepeated && s.Only != "" {
+		screen.Wrap("", "This is the same sheet as last time. For a third sitting, add --seed with a new number. "+
+			"That sheet may repeat a question.")
 		screen.Gap()
 	}
 
-	withCode := 0
-	for _, sheet := range s.quiz.Sheets {
+	students, withCode := 0, 0
+	for _, sheet := range s.Sheets {
+		if !sheet.IsSpare() {
+			students++
+		}
 		if sheet.Excerpt != nil {
 			withCode++
 		}
 	}
-	summary := fmt.Sprintf("Questions on their own code: %d of %s.", withCode, text.Count(len(s.seats), "student"))
-	if withCode < len(s.seats) {
+	summary := fmt.Sprintf("Questions on their own code: %d of %s.", withCode, text.Count(students, "student"))
+	if withCode < students {
 		summary += " The key says why not."
 	}
 	screen.Wrap("", summary)
 	screen.Paste(fmt.Sprintf("Print %s, on both sides: %s",
-		text.Count(len(s.quiz.Sheets), "sheet"), text.EscapeLine(files.Sheets)))
+		text.Count(len(s.Sheets), "sheet"), text.EscapeLine(files.Sheets)))
 	screen.Paste("The key, only for tutors: " + text.EscapeLine(files.Key))
 	return screen.Print(w)
 }

@@ -5,12 +5,16 @@ package quiz
 import (
 	"bytes"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/text"
 )
 
@@ -23,13 +27,20 @@ func fullestQuiz() *Quiz {
 	for len(e.Rows()) < maxRows {
 		e.Lines = append(e.Lines, Line{Place: at, Code: long[:maxColumns]})
 	}
-	question := Question{Place: at, Variable: long[:maxVariable], Time: 2}
+	question := Question{Place: at, Variable: long[:maxVariable], Time: 2, Values: []int{1, 2}}
 	e.Questions = []Question{question, question}
 
 	q := &Quiz{Syllabus: everything}
-	q.Add(Student{Name: long, ID: long}, Finding{Excerpt: e})
-	q.Add(Student{ID: long}, Finding{})
-	q.AddSpares()
+	q.add(Student{Name: long, ID: long}, Finding{Excerpt: e})
+
+	withBytes := *e
+	name := long[:longestName]
+	head := group.Subscription{Topics: []string{name, name}, UserData: []byte(digits)}
+	withBytes.Input = group.Request{Op: group.Decode, Metadata: wire.AppendHead(nil, head)}
+	q.add(Student{Name: long}, Finding{Excerpt: &withBytes})
+
+	q.add(Student{ID: long}, Finding{})
+	q.addSpares()
 	return q
 }
 
@@ -69,6 +80,37 @@ func TestEachSheetHasTwoPages(t *testing.T) {
 		gradertest.Evaluate[bool](t, ctx, `document.querySelector("details").open = true`)
 		if gradertest.Evaluate[bool](t, ctx, "document.documentElement.scrollWidth > innerWidth") {
 			t.Errorf("the key is wider than %d pixels", width)
+		}
+	}
+}
+
+// On paper, the key has each student's name, codes and answers on one page, and nothing else.
+func TestPrintedKey(t *testing.T) {
+	q := fullestQuiz()
+	for i := range 20 {
+		q.add(Student{Name: strings.Repeat("Ann Lee ", i), Identity: fmt.Sprint(i)}, q.Sheets[i%3].Finding)
+	}
+	files, err := q.Save(gradertest.OpenTempDir(t, nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx := gradertest.Browser(t)
+	gradertest.Open(t, ctx, "file://"+files.Key, 700)
+	onPaper := emulation.SetEmulatedMediaParams{Media: "print"}
+	if _, err := chromedp.Call(ctx, emulation.SetEmulatedMedia, onPaper); err != nil {
+		t.Fatal(err)
+	}
+
+	cards := gradertest.Evaluate[[]string](t, ctx, `[...document.querySelectorAll(".card")]
+		.filter((card) => getComputedStyle(card).breakInside == "avoid" && card.offsetHeight < 400)
+		.map((card) => card.innerText)`)
+	if len(cards) != len(q.Sheets) {
+		t.Fatalf("%d of %d students are kept together", len(cards), len(q.Sheets))
+	}
+	for i, card := range cards {
+		if !strings.Contains(card, "Sitting "+q.Code()+", sheet "+q.Sheets[i].Code) ||
+			!strings.Contains(card, "member id\t") || regexp.MustCompile(`What|Wrong|code|instance_id`).MatchString(card) {
+			t.Errorf("the key of sheet %d is\n%s", i, card)
 		}
 	}
 }

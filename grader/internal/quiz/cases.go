@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -48,6 +49,27 @@ func sample[T any](r *rand.Rand, n int, options []T) []T {
 		chosen = append(chosen, options[i])
 	}
 	return chosen
+}
+
+// cases returns a case for each question of a sheet. None is among the earlier ones, unless the course is so small
+// that there is hardly another.
+func (s Syllabus) cases(r *rand.Rand, earlier []Case) []Case {
+	const maxTries = 100
+
+	var cases []Case
+	for try := 0; len(cases) < questions; try++ {
+		draw := s.assignCase
+		if s.Ops[len(cases)%len(s.Ops)] == group.Decode {
+			draw = s.decodeCase
+		}
+
+		c := draw(r)
+		isSame := func(other Case) bool { return reflect.DeepEqual(other.Request, c.Request) }
+		if try >= maxTries || !slices.ContainsFunc(earlier, isSame) {
+			cases = append(cases, c)
+		}
+	}
+	return cases
 }
 
 func (s Syllabus) decodeCase(r *rand.Rand) Case {

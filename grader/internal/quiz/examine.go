@@ -11,6 +11,7 @@ import (
 
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -24,22 +25,38 @@ type Finding struct {
 	Reason string
 }
 
-// DoesNotRun is the finding for a program that cannot be built or started.
-var DoesNotRun = Finding{Reason: "The program does not build or start."}
+func (f Finding) answers() []int {
+	if f.Excerpt == nil {
+		return nil
+	}
+	return []int{f.Excerpt.Questions[0].Answer(), f.Excerpt.Questions[1].Answer()}
+}
 
-// Examine builds and runs a program, and returns a Finding for each seed. Each member of a team has a seed. An error
-// is the fault of the machine.
-func Examine(
-	ctx context.Context, s *submission.Submission, limits student.Limits, syllabus Syllabus, seeds []uint64,
-) ([]Finding, error) {
-	forAll := func(f Finding) []Finding { return slices.Repeat([]Finding{f}, len(seeds)) }
+// doesNotRun is the finding for a program that cannot be built or started.
+var doesNotRun = Finding{Reason: "The program does not build or start."}
+
+// A Task says what to look for in one upload.
+type Task struct {
+	Syllabus Syllabus
+
+	// Seeds has the result of Quiz.seeds for each student of the upload.
+	Seeds [][]uint64
+
+	// Trials say which of the upload's programs was graded.
+	Trials report.Trials
+}
+
+// Examine builds and runs a program, and returns a Finding for each student of a task. An error is the fault of the
+// machine.
+func Examine(ctx context.Context, s *submission.Submission, limits student.Limits, task Task) ([]Finding, error) {
+	forAll := func(f Finding) []Finding { return slices.Repeat([]Finding{f}, len(task.Seeds)) }
 	if !s.RunsGradersMain() {
 		return forAll(Finding{Reason: "The program has a main file of its own, so its input is not known."}), nil
 	}
 
 	program, err := student.BuildSubmission(ctx, *s, limits)
 	if isBroken(err) {
-		return forAll(DoesNotRun), nil
+		return forAll(doesNotRun), nil
 	} else if err != nil {
 		return nil, err
 	}
@@ -53,11 +70,13 @@ func Examine(
 	}
 	defer recorder.Close()
 
-	x := &examiner{program: program, recorder: recorder, limits: limits, syllabus: syllabus}
-	findings := make([]Finding, len(seeds))
-	for i, seed := range seeds {
-		if findings[i], err = x.examine(ctx, seed); err != nil {
-			return nil, err
+	x := &examiner{program: program, recorder: recorder, limits: limits, syllabus: task.Syllabus}
+	findings := make([]Finding, len(task.Seeds))
+	for i, seeds := range task.Seeds {
+		for _, seed := range seeds {
+			if findings[i], err = x.examine(ctx, seed, findings[i].answers()); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return findings, nil
@@ -85,7 +104,7 @@ const (
 	errNotWritten  obstacle = "is not written yet"
 	errNoAnswer    obstacle = "crashes or does not end"
 	errNotRecorded obstacle = "runs too many lines, or cannot be recorded"
-	errNoQuestion  obstacle = "has no two simple statements whose results a reader can work out in time"
+	errNoQuestion  obstacle = "has no two simple assignments of numbers that a reader can work out in time, but not guess"
 	errTooLong     obstacle = "does not fit on a page"
 	errNotInSight  obstacle = "may depend on something that a sheet cannot show, such as chance, a thread, " +
 		"a cache or the order of a map or set"
@@ -93,17 +112,18 @@ const (
 
 var partNames = map[group.Op]string{group.Assign: "assignor", group.Decode: "decoder"}
 
-// examine takes the first input for which there are two questions.
-func (x *examiner) examine(ctx context.Context, seed uint64) (Finding, error) {
+// examine takes the first input for which there are two questions. Neither has an answer of an earlier sitting.
+func (x *examiner) examine(ctx context.Context, seed uint64, earlier []int) (Finding, error) {
 	why := map[group.Op]obstacle{}
 	for _, input := range x.syllabus.inputs(newRandom(seed)) {
 		if why[input.Op] == errTooLong || why[input.Op] == errNotInSight {
 			continue // A smaller input runs the same code.
 		}
 
-		e, facts, err := x.study(ctx, input)
+		known := append(countable(input), earlier...)
+		e, facts, err := x.study(ctx, input, known)
 		if err == nil {
-			e.Questions = choose(newRandom(seed), facts, input)
+			e.Questions = choose(newRandom(seed), facts, known)
 			return Finding{Excerpt: e}, nil
 		}
 		o, isObstacle := errors.AsType[obstacle](err)
@@ -120,8 +140,8 @@ func (x *examiner) examine(ctx context.Context, seed uint64) (Finding, error) {
 	return Finding{Reason: strings.Join(reasons, " ")}, nil
 }
 
-// callsPerProcess is how many calls one process makes: first the input, as on the sheet, and then copies with other
-// names. They share one recording, which has room for more lines than anybody could follow.
+// callsPerProcess is how many calls of one process must agree: first the input, as on the sheet, and then copies with
+// other names. They share one recording, which has room for more lines than anybody could follow.
 const callsPerProcess = 12
 
 // processes says how many processes must agree, each with its own hash seed. Java's order of a HashMap follows from
@@ -133,8 +153,8 @@ var processes = [...]int{submission.Go: 10, submission.Python: 2, submission.Jav
 const namesSeed = 35
 
 // study returns the code that runs for an input, and the facts that hold in all calls. They are enough for two
-// questions. The error is an obstacle, unless it is the machine's.
-func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, facts []*fact, err error) {
+// questions without the known answers. The error is an obstacle, unless it is the machine's.
+func (x *examiner) study(ctx context.Context, input group.Request, known []int) (e *Excerpt, facts []*fact, err error) {
 	if x.program.Placeholder(input.Op).IsKnown() {
 		return nil, nil, errNotWritten
 	}
@@ -143,8 +163,7 @@ func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, 
 	var functions map[text.Place]bool
 	r := newRandom(namesSeed)
 	for hashSeed := range processes[x.program.Language] {
-		requests, renamings := withCopies(r, input)
-		recording, err := x.record(ctx, hashSeed, requests)
+		recording, err := x.record(ctx, hashSeed, append(withCopies(r, input), larger(input)))
 		if err != nil {
 			return nil, nil, err
 		}
@@ -154,32 +173,34 @@ func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, 
 				return nil, nil, err
 			}
 			facts, functions = s.emptyFacts(e), s.functionsOf(s.Calls[0])
+
+			histories := s.follow(s.Calls[callsPerProcess])
+			for _, f := range facts {
+				f.inLarger = histories[f.place].valuesOf(f.variable)
+			}
 		}
 
-		for i, call := range recording.Calls {
+		for _, call := range recording.Calls[:callsPerProcess] {
 			if !maps.Equal(s.functionsOf(call), functions) {
 				return nil, nil, errNotInSight
 			}
-			histories, steps := s.follow(call)
-			facts = slices.DeleteFunc(facts, func(f *fact) bool {
-				return !f.observe(histories[f.place], steps, renamings[i])
-			})
+			histories := s.follow(call)
+			facts = slices.DeleteFunc(facts, func(f *fact) bool { return !f.observe(histories[f.place]) })
 		}
-		if choose(newRandom(0), facts, input) == nil {
+		if choose(newRandom(0), facts, known) == nil {
 			return nil, nil, errNoQuestion
 		}
 	}
 	return e, facts, nil
 }
 
-// withCopies returns the requests of one process, and the renaming of each.
-func withCopies(r *rand.Rand, input group.Request) ([]group.Request, []renaming) {
-	requests, renamings := []group.Request{input}, []renaming{nil}
+// withCopies returns an input, and its renamed copies for one process.
+func withCopies(r *rand.Rand, input group.Request) []group.Request {
+	requests := []group.Request{input}
 	for range callsPerProcess - 1 {
-		names := newRenaming(r, input)
-		requests, renamings = append(requests, names.apply(input)), append(renamings, names)
+		requests = append(requests, newRenaming(r, input).apply(input))
 	}
-	return requests, renamings
+	return requests
 }
 
 // record records one process. With the hash seed of the grading, it first runs the program as it is written, to see

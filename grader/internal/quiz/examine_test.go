@@ -3,6 +3,7 @@ package quiz
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,8 +29,8 @@ var input = group.Request{
 
 var statedFacts = regexp.MustCompile(`(?:#|//) FACTS (.*)`)
 
-// checkFacts checks that a program gives exactly the facts that its comments state, such as "# FACTS 2; n 7 3" for a
-// line that runs twice, and sets n to 7 and then to 3.
+// checkFacts checks that a program gives exactly the facts that its comments state, such as "# FACTS n 7 3" for a
+// line that sets n to 7 and then to 3.
 func checkFacts(t *testing.T, file, code string) {
 	t.Helper()
 	want := map[int]string{}
@@ -51,17 +52,15 @@ func checkFacts(t *testing.T, file, code string) {
 	}
 	defer recorder.Close()
 
-	_, facts, err := (&examiner{program: program, recorder: recorder, limits: limits}).study(t.Context(), input)
+	x := &examiner{program: program, recorder: recorder, limits: limits}
+	_, facts, err := x.study(t.Context(), input, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	got := map[int]string{}
 	for _, f := range facts {
-		if f.variable == "" {
-			got[f.place.Line] += fmt.Sprint(len(f.values))
-		} else {
-			got[f.place.Line] += fmt.Sprintf("; %s %s", f.variable, strings.Join(f.values, " "))
-		}
+		stated := f.variable + " " + strings.Trim(fmt.Sprint(f.values), "[]")
+		got[f.place.Line] = strings.TrimPrefix(got[f.place.Line]+"; "+stated, "; ")
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("the facts, by line (-want +got):\n%s", diff)
@@ -75,12 +74,28 @@ func findingFor(t *testing.T, file, code string) Finding {
 	if err != nil {
 		t.Fatal(err)
 	}
-	syllabus := Syllabus{Ops: []group.Op{group.Assign}}
-	findings, err := Examine(t.Context(), s, student.DefaultLimits(), syllabus, []uint64{1})
+	task := Task{Syllabus: Syllabus{Ops: []group.Op{group.Assign}}, Seeds: [][]uint64{{1}}}
+	findings, err := Examine(t.Context(), s, student.DefaultLimits(), task)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return findings[0]
+}
+
+// checkShownLines checks that a sheet has each line with the word NEEDED, and none with UNUSED.
+func checkShownLines(t *testing.T, file, code string) {
+	t.Helper()
+	f := findingFor(t, file, code)
+	if f.Excerpt == nil {
+		t.Fatalf("%s\n%s", f.Reason, code)
+	}
+
+	for i, line := range strings.Split(code, "\n") {
+		isShown := slices.ContainsFunc(f.Excerpt.Lines, func(l Line) bool { return l.Line == i+1 })
+		if strings.Contains(line, "NEEDED") && !isShown || strings.Contains(line, "UNUSED") && isShown {
+			t.Errorf("line %d is shown: %v\n%s", i+1, isShown, code)
+		}
+	}
 }
 
 const goTypes = `
@@ -104,28 +119,43 @@ func byID(a, b Member) int {
 
 func sum(n int32) int32 {
 	if n == 0 { return 0 }
-	half := n / 2 // FACTS 2; half 1 0
-	rest := sum(half) // FACTS 2
-	return rest + n // FACTS 2
+	half := n / 2 // FACTS half 1 0
+	rest := sum(half)
+	return rest + n
 }
 
 func AssignRange(topics []Topic, members []Member) (Assignment, error) {
-	calls++ // FACTS 1
-	slices.SortFunc(members, byID) // FACTS 1
-	first := members[0].ID // FACTS 1; first "c2"
-	sizes := map[string]int32{} // FACTS 1
+	calls++
+	slices.SortFunc(members, byID)
+	first := members[0].ID
+	sizes := map[string]int32{}
 	for _, t := range topics {
-		sizes[t.Name] = t.Partitions // FACTS 2
-		q, r := t.Partitions/3, t.Partitions%3 // FACTS 2; q 2 1; r 1 0
+		sizes[t.Name] = t.Partitions
+		q, r := t.Partitions/3, t.Partitions%3 // FACTS q 2 1; r 1 0
 		q++; r++
 		if r > 1 { q-- }
 	}
-	total := sum(3) // FACTS 1; total 4
+	total := sum(3) // FACTS total 4
 	for _, n := range sizes {
-		total += n // FACTS 2
+		total += n
 	}
-	last := total + 1 // FACTS 1; last 15
-	return Assignment{first: {"a": {last}}}, nil // FACTS 1
+	last := total + 1 // FACTS last 15
+	return Assignment{first: {"a": {last}}}, nil
+}
+`)
+}
+
+func TestSheetHasAnImportUnderAnotherName(t *testing.T) {
+	t.Parallel()
+	checkShownLines(t, "assign.go", `package main
+
+import m "math" // NEEDED
+import "fmt"    // UNUSED
+`+goTypes+`
+func AssignRange(topics []Topic, members []Member) (Assignment, error) {
+	n := int32(m.Ceil(float64(topics[0].Partitions) / 2))
+	k := n * 7
+	return Assignment{fmt.Sprint(n): {"b": {k}}}, nil
 }
 `)
 }

@@ -101,7 +101,7 @@ func (s source) excerpt(input group.Request) (*Excerpt, error) {
 		return nil, errNotInSight // Under another name, the function may get more than the input.
 	}
 
-	shown := s.withClasses(listed)
+	shown := s.withDefinitions(listed)
 	for _, at := range slices.SortedFunc(maps.Keys(shown), e.compare) {
 		switch code := s.line(at); {
 		case code == "":
@@ -166,39 +166,4 @@ func (e *Excerpt) compare(a, b text.Place) int {
 		return 1
 	}
 	return strings.Compare(a.File, b.File)
-}
-
-var word = lazily(namePattern)
-
-// withClasses returns the listed lines, and those of each class that has one of them or that they mention. The value
-// says whether a line belongs to such a class. A listing has only some members, so that a field would look like a
-// global variable, and the arguments of a constructor could not be told apart.
-func (s source) withClasses(listed map[text.Place]trace.Line) map[text.Place]bool {
-	shown, isMentioned := map[text.Place]bool{}, map[string]bool{}
-	show := func(at text.Place, isInClass bool) {
-		shown[at] = isInClass
-		for _, w := range word().FindAllString(s.line(at), -1) {
-			isMentioned[w] = true
-		}
-	}
-	for at := range listed {
-		show(at, false)
-	}
-
-	for _, file := range s.Files.Names() {
-		// A class may mention its base class, which stands above it.
-		for _, c := range slices.Backward(s.classes(file)) {
-			isUsed := isMentioned[c.name]
-			for at := range listed {
-				isUsed = isUsed || at.File == file && c.lines[0].Line <= at.Line && at.Line <= c.last
-			}
-			if !isUsed {
-				continue
-			}
-			for _, at := range c.lines {
-				show(at, true)
-			}
-		}
-	}
-	return shown
 }

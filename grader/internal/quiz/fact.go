@@ -1,25 +1,20 @@
 package quiz
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 )
 
-// A fact is something that a statement has done in all calls so far: it has run so often, or it has given a
-// variable these values.
+// A fact is what a statement has done in all calls so far: it has given a variable these values.
 type fact struct {
 	statement
-
-	// variable is "" for a fact about how often the statement runs.
 	variable string
 
-	// values has the variable's value after each run, or "" for each run if there is no variable.
-	values []string
+	// values has the variable's value after each run. inLarger has those for a larger input.
+	values, inLarger []int
 
-	// steps says for each value how many lines a reader must follow to know it. It is the most of all calls. To know
-	// how often a line runs, a reader must follow the whole call.
+	// steps says for each value how many lines a reader must follow to know it. It is the most of all calls.
 	steps []int
 }
 
@@ -30,11 +25,8 @@ const maxVariable = 30
 func (s source) emptyFacts(e *Excerpt) []*fact {
 	var facts []*fact
 	for _, line := range e.Lines {
-		st, ok := s.statementAt(line.Place)
-		if !ok {
-			continue
-		}
-		for _, variable := range append([]string{""}, st.variables...) {
+		st := s.statementAt(line.Place)
+		for _, variable := range st.variables {
 			if len(variable) <= maxVariable {
 				facts = append(facts, &fact{statement: st, variable: variable})
 			}
@@ -43,49 +35,42 @@ func (s source) emptyFacts(e *Excerpt) []*fact {
 	return facts
 }
 
-// observe adds what one call has done to the fact, and reports whether the fact still holds. The call has taken so many
-// steps, and its request had the given names.
-func (f *fact) observe(h *history, steps int, names renaming) bool {
-	if !h.isClear() || h.isNested && f.variable != "" {
-		return false
-	}
-
-	values := make([]string, len(h.runs))
-	for i, r := range h.runs {
-		if values[i] = r.valueOf(f.variable, names); values[i] == "" && f.variable != "" {
-			return false
-		}
-	}
+// observe adds what one call has done to the fact, and reports whether the fact still holds.
+func (f *fact) observe(h *history) bool {
+	values := h.valuesOf(f.variable)
 	if f.values == nil {
 		f.values, f.steps = values, make([]int, len(values))
-	} else if !slices.Equal(values, f.values) {
+	}
+	if values == nil || !slices.Equal(values, f.values) {
 		return false
 	}
 
 	for i, r := range h.runs {
 		f.steps[i] = max(f.steps[i], r.steps)
-		if f.variable == "" {
-			f.steps[i] = max(f.steps[i], steps)
-		}
 	}
 	return true
 }
 
-// simpleValue matches a whole number or a short text, and captures either. A large number would more likely come from
-// a clock than from the input.
-var simpleValue = regexp.MustCompile(`^(?:(-?\d{1,3})|["']([\w-]{1,12})["'])$`)
+// valuesOf returns a variable's value after each run. It returns nil unless the runs are clear, and all values are
+// small whole numbers. A large one would more likely come from a clock than from the input.
+func (h *history) valuesOf(variable string) []int {
+	const largest = 999
 
-// valueOf returns a variable's value after the run, as the key shows it, or "" if that is no simpleValue.
-func (r run) valueOf(variable string, names renaming) string {
-	for _, recorded := range r.values {
-		value, isVariable := strings.CutPrefix(recorded, variable+"=")
-		switch m := simpleValue.FindStringSubmatch(value); {
-		case !isVariable || m == nil:
-		case m[1] != "":
-			return m[1]
-		default:
-			return strconv.Quote(names.original(m[2]))
-		}
+	if !h.isClear() {
+		return nil
 	}
-	return ""
+
+	var values []int
+	for _, r := range h.runs {
+		i := slices.IndexFunc(r.values, func(recorded string) bool { return strings.HasPrefix(recorded, variable+"=") })
+		if i < 0 {
+			return nil
+		}
+		value, err := strconv.Atoi(strings.TrimPrefix(r.values[i], variable+"="))
+		if err != nil || value < -largest || largest < value {
+			return nil
+		}
+		values = append(values, value)
+	}
+	return values
 }

@@ -17,10 +17,8 @@ type history struct {
 	// open counts the runs that have begun, but not ended.
 	open int
 
-	// isNested is true if a run has begun within another, by recursion. "The second time" has two meanings then.
-	isNested bool
-
-	// isUnclear is true if the line has run out of a reader's sight, or has events that no simple statement has.
+	// isUnclear is true if the line has run out of a reader's sight, or has events that no simple statement has. So it
+	// is if a run has begun within another, by recursion, since "the second time" then has two meanings.
 	isUnclear bool
 }
 
@@ -36,7 +34,7 @@ func (h *history) isClear() bool { return h != nil && !h.isUnclear && h.open == 
 func (h *history) add(e trace.Event, steps int) {
 	switch e.Kind {
 	case recorder.Began:
-		h.isNested = h.isNested || h.open > 0
+		h.isUnclear = h.isUnclear || h.open > 0
 		h.open++
 	case recorder.Ended, recorder.Returns:
 		h.isUnclear = h.isUnclear || h.open == 0
@@ -59,11 +57,11 @@ type frame struct {
 	isInSight bool
 }
 
-// follow returns the history of each line during a call, and how many steps the call takes a reader.
+// follow returns the history of each line during a call.
 //
 // Events do not say who has called a function, so follow rebuilds the call stack from the order of their lines.
-func (s source) follow(call trace.Call) (histories map[text.Place]*history, steps int) {
-	histories = map[text.Place]*history{}
+func (s source) follow(call trace.Call) map[text.Place]*history {
+	histories, steps := map[text.Place]*history{}, 0
 
 	var stack []frame
 	var previous text.Place
@@ -92,7 +90,7 @@ func (s source) follow(call trace.Call) (histories map[text.Place]*history, step
 			stack = stack[:len(stack)-1]
 		}
 	}
-	return histories, steps
+	return histories
 }
 
 // functionOf returns the first line of the innermost function that an event belongs to, or the zero Place. On the line

@@ -5,37 +5,103 @@ import (
 	"slices"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
 )
 
-// inputs returns the requests on which a student may be asked to follow their code, from best to worst: some for the
-// assignor, each with fewer steps than the one before, and one for the decoder.
+// inputs returns the requests on which a student may be asked to follow their code, from best to worst. Those for the
+// assignor get smaller, for a program that takes many steps. Then two topics get a second chance, for a program
+// with only one number for each. The last input is for the decoder.
 func (s Syllabus) inputs(r *rand.Rand) []group.Request {
 	var inputs []group.Request
 	if slices.Contains(s.Ops, group.Assign) {
+		inputs = []group.Request{s.smallGroup(r, 3, 1), s.smallGroup(r, 2, 1)}
 		if s.asks(topicsTogether) {
-			inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 10, 11, 13, 14, 16), s.unevenCount(r, 5, 7, 9)))
+			inputs = []group.Request{s.smallGroup(r, 3, 2), inputs[0], inputs[1], s.smallGroup(r, 3, 2)}
 		}
-		inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 8, 10, 11, 13, 14)))
-		inputs = append(inputs, s.smallGroup(r, 2, s.unevenCount(r, 5, 7, 9)))
 	}
 	if slices.Contains(s.Ops, group.Decode) {
-		inputs = append(inputs, s.subscription(r))
+		inputs = append(inputs, s.firstVersion(r))
 	}
 	return inputs
 }
 
-// smallGroup returns a group of so many members. If the course asks for that, one of them wants only the topic
-// with the first count.
-func (s Syllabus) smallGroup(r *rand.Rand, members int, counts ...int32) group.Request {
-	req := group.Request{Op: group.Assign, Topics: newTopics(r, inputTopics, counts...)}
-	req.Members = newMembers(r, sample(r, members, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}), req.Topics)
+// Most answers follow from a member's share of a topic. So each of many shares is as likely as any other. The smallest
+// is above all that can be counted in a group, and the largest keeps each count of partitions at 50 or below.
+const minShare, maxShare = 4, 16
 
+// smallGroup returns a group with so many members and topics. If the course asks for that, one member wants only
+// one of the topics.
+func (s Syllabus) smallGroup(r *rand.Rand, members, topics int) group.Request {
+	req := group.Request{Op: group.Assign, Topics: newTopics(r, inputTopics, make([]int32, topics)...)}
+	req.Members = newMembers(r, sample(r, members, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}), req.Topics)
 	if s.asks(unsubscribed) {
-		first := slices.IndexFunc(req.Topics, func(t group.Topic) bool { return t.Partitions == counts[0] })
-		req.Members[0].Topics = []string{req.Topics[first].Name}
+		req.Members[0].Topics = []string{pick(r, req.Topics...).Name}
+	}
+
+	for i, t := range req.Topics {
+		subscribers := members
+		if !slices.Contains(req.Members[0].Topics, t.Name) {
+			subscribers--
+		}
+		count := subscribers * (minShare + r.IntN(maxShare-minShare+1))
+		if s.asks(remainderLast) {
+			count += 1 + r.IntN(subscribers-1)
+		}
+		req.Topics[i].Partitions = int32(count)
 	}
 	return s.arriving(r, req)
+}
+
+// longestName is the number of letters in the longest topic of an input.
+const longestName = 14
+
+// firstVersion returns a request to decode a subscription of version 0, whose fields have any lengths.
+func (s Syllabus) firstVersion(r *rand.Rand) group.Request {
+	var head group.Subscription
+	for range s.Topics {
+		head.Topics = append(head.Topics, string(sample(r, 2+r.IntN(longestName-1), []byte(letters))))
+	}
+	if s.UserData {
+		head.UserData = sample(r, 1+r.IntN(len(digits)), []byte(digits))
+	}
+	return group.Request{Op: group.Decode, Metadata: wire.AppendHead(nil, head)}
+}
+
+// larger returns an input like the given one, but with more partitions and longer fields.
+func larger(input group.Request) group.Request {
+	const more = 6 // It leaves the remainders of two and of three members as they are.
+
+	input.Topics = slices.Clone(input.Topics)
+	for i := range input.Topics {
+		input.Topics[i].Partitions += more
+	}
+
+	if head := (reference.Leader{}).Answer(input).Subscription; head != nil {
+		for i := range head.Topics {
+			head.Topics[i] += "z"
+		}
+		input.Metadata = wire.AppendHead(nil, *head)
+	}
+	return input
+}
+
+// countable returns the numbers that anybody can read or count in an input, without the code.
+func countable(input group.Request) []int {
+	numbers := []int{0, 1, 2, 3, len(input.Metadata)} // A group has at most three members.
+	for _, f := range wire.TopicNames(input.Metadata) {
+		numbers = append(numbers, f.Length)
+	}
+
+	partitions, subscriptions := 0, 0
+	for _, t := range input.Topics {
+		count := int(t.Partitions)
+		numbers, partitions = append(numbers, count, count-1), partitions+count
+	}
+	for _, m := range input.Members {
+		subscriptions += len(m.Topics)
+	}
+	return append(numbers, partitions, subscriptions)
 }
 
 // A renaming maps the names of a request to others.
@@ -56,9 +122,13 @@ func newRenaming(r *rand.Rand, req group.Request) renaming {
 		topics = append(topics, string(req.Metadata[f.Offset:][:f.Length]))
 	}
 
+	length := 0
+	for _, topic := range topics {
+		length = max(length, len(topic))
+	}
 	names := renaming{}
 	names.add(r, ids, letters, digits)
-	names.add(r, topics, letters, letters, letters, letters)
+	names.add(r, topics, slices.Repeat([]string{letters}, length)...)
 	return names
 }
 
@@ -94,14 +164,4 @@ func (names renaming) apply(req group.Request) group.Request {
 		renamed.Members = append(renamed.Members, member)
 	}
 	return renamed
-}
-
-// original returns the name that has become the given one. Any other text stays as it is.
-func (names renaming) original(text string) string {
-	for name, other := range names {
-		if other == text {
-			return name
-		}
-	}
-	return text
 }

@@ -3,6 +3,7 @@
 package quiz
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -15,16 +16,16 @@ func TestFactsInPython(t *testing.T) {
     return text
 
 def share(n, m):
-    q, r = divmod(n, m)  # FACTS 2; q 2 1; r 1 1
-    return q + r  # FACTS 2
+    q, r = divmod(n, m)  # FACTS q 2 1; r 1 1
+    return q + r
 
 def assign_range(topics, members):
-    members = sorted(members, key=key)  # FACTS 1
-    total, seen = 0, {}  # FACTS 1; total 0
+    members = sorted(members, key=key)
+    total, seen = 0, {}  # FACTS total 0
     for t in topics:
         ids = [m.id for m in members if t.name in m.topics]
-        first = ids[0]  # FACTS 2; first "c2" "c5"
-        size = share(t.partitions, len(ids))  # FACTS 2; size 3 2
+        first = ids[0]
+        size = share(t.partitions, len(ids))  # FACTS size 3 2
         if size > 2: total += 1
         try:
             seen[len(ids) > 0] += 1
@@ -33,10 +34,10 @@ def assign_range(topics, members):
                 1)
     for name in {t.name for t in topics}:
         total += len([m for m in members if name in m.topics])
-        which = name  # FACTS 2
-        twice = total * 2  # FACTS 2
-    total = total + size  # FACTS 1; total 8
-    return {}  # FACTS 1
+        which = name
+        twice = total * 2
+    total = total + size  # FACTS total 8
+    return {}
 `)
 }
 
@@ -54,16 +55,18 @@ function assignRange(topics, members) {
   });
   /* let next = 1;
   // */
-  let next = 0; // FACTS 1; next 0
+  let next = 0; // FACTS next 0
   sorted.forEach((m, i) => {
-    const size = m.topics.length + i; // FACTS 3; size 1 3 4
+    const size = m.topics.length + i; // FACTS size 1 3 4
     if (size > 1) next++;
     if (size > 3)
-      next += size; // FACTS 1; next 6
+      next += size; // FACTS next 6
   });
   for (let p = 0; p < 3; p++) next++;
-  const [q, r] = [next * 2, next % 4]; // FACTS 1; q 18; r 1
-  return {}; // FACTS 1
+  const [q, r] = [next * 2, next % 4]; // FACTS q 18; r 1
+  const a = q + topics[0].partitions; // FACTS a 25
+  const b = a * 2; // FACTS b 50
+  return {};
 }
 module.exports = { assignRange };
 `)
@@ -86,30 +89,30 @@ class Assign {
     }
 
     static int share(int n, int m) {
-        int q = n / m; // FACTS 2; q 2 1
-        return q + n % m; // FACTS 2
+        int q = n / m; // FACTS q 2 1
+        return q + n % m;
     }
 
     static Map<String, Map<String, List<Integer>>> assignRange(List<Topic> topics, List<Member> members) {
         var tree = new TreeSet<String>((a, b) -> order(a, b));
-        var hashed = new HashSet<String>(); // FACTS 1
-        var keys = new TreeSet<Key>(); // FACTS 1
+        var hashed = new HashSet<String>();
+        var keys = new TreeSet<Key>();
         for (Member m : members) {
-            keys.add(new Key(m.id())); // FACTS 3
-            tree.add(m.id()); // FACTS 3
-            hashed.add(m.id()); // FACTS 3
+            keys.add(new Key(m.id()));
+            tree.add(m.id());
+            hashed.add(m.id());
         }
         for (String id : tree) {
-            String inOrder = id; // FACTS 3; inOrder "c2" "c5" "c9"
+            String inOrder = id;
         }
         for (String id : hashed) {
-            String byHash = id; // FACTS 3
+            String byHash = id;
         }
         int total;
-        total = 0; // FACTS 1; total 0
+        total = 0; // FACTS total 0
         for (Topic t : topics)
-            total += share(t.partitions(), 3); // FACTS 2; total 3 4
-        return new HashMap<>(); // FACTS 1
+            total += share(t.partitions(), 3); // FACTS total 3 4
+        return new HashMap<>();
     }
 }
 `)
@@ -153,6 +156,30 @@ def assign_range(topics, members):
 	}
 }
 
+// Each line with the comment NEEDED is on the sheet, and none with UNUSED.
+func TestSheetHasWhatItsAnswersNeed(t *testing.T) {
+	const python = "def assign_range(topics, members):\n    a = %s\n    b = a * 7\n    return {}\n"
+	const javaScript = "export function assignRange(topics, members) {\n  const a = %s;\n  const b = a * 7;\n" +
+		"  return {};\n}\n"
+
+	for _, test := range []struct{ file, head, function, value string }{
+		{"assign.py", "from math import ceil as up  # NEEDED\nimport os as system  # UNUSED\n", python, "up(%s / 2)"},
+		{"assign.py", "from math import (  # NEEDED\n    floor as up,  # NEEDED\n)  # NEEDED\n", python, "up(%s / 2)"},
+		{"assign.py", "import math as m  # NEEDED\nup = m.floor  # NEEDED\n", python, "up(%s / 2)"},
+		{"assign.py", "A = 2  # NEEDED\nB = A\nC = B\nD = C\nE = D\nF = 9  # UNUSED\n", python, "%s + E"},
+		{
+			"assign.py", "from dataclasses import dataclass\nN = 3  # NEEDED\n@dataclass(order=True)  # NEEDED\n" +
+				"class Box:\n    size: int = N\n", python, "%s + Box().size",
+		},
+		{"assign.js", "const { floor: up } = Math; // NEEDED\n", javaScript, "up(%s / 2)"},
+		{"assign.js", "import { basename as f } from 'node:path'; // NEEDED\n", javaScript, "%s + f('a/bc').length"},
+	} {
+		value := fmt.Sprintf(test.value, "topics[0].partitions")
+		code := test.head + fmt.Sprintf(test.function, value)
+		checkShownLines(t, test.file, code)
+	}
+}
+
 func TestReasons(t *testing.T) {
 	const head, end = "def assign_range(topics, members):\n", "    b = a * 7\n    c = b + a\n    return {}\n"
 	const outOfSight = "something that a sheet cannot show"
@@ -160,9 +187,11 @@ func TestReasons(t *testing.T) {
 	const cached = "from functools import cache\n@cache\ndef f(name):\n    return 5\n"
 
 	for _, test := range [][2]string{
-		{head + "    a = 3 + len(members)\n" + end, ""},
+		{head + "    a = 3 + topics[0].partitions\n" + end, ""},
+		{head + "    a = 3 + len(members)\n" + end, "but not guess"},
+		{"try:\n    from math import ceil as up\nexcept OSError:\n    pass\n" + head + "    a = up(2)\n" + end, outOfSight},
 		{head + "    a = members[7]\n" + end, "crashes or does not end"},
-		{head + "    return {m.id: {} for m in members}\n", "has no two simple statements"},
+		{head + "    return {m.id: {} for m in members}\n", "has no two simple assignments"},
 		{head + strings.Repeat("    a = 3 + len(members)\n", maxRows) + end, "does not fit"},
 		{head + "    for a in range(300):\n        a += 1\n" + end, "runs too many lines"},
 		{head + "    left = {3, 8, 16}\n    a = left.pop()\n" + end, outOfSight},

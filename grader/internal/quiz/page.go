@@ -2,9 +2,11 @@ package quiz
 
 import (
 	"bytes"
+	"cmp"
 	"embed"
 	"fmt"
 	"html/template"
+	"maps"
 	"slices"
 	"strings"
 
@@ -28,23 +30,16 @@ var pageFunctions = template.FuncMap{
 	"names":    group.Names,
 	"userData": group.UserData,
 	"join":     strings.Join,
-	"share":    share,
-	"sortedIDs": func(members []group.Member) []string {
-		var ids []string
-		for _, m := range members {
-			ids = append(ids, m.ID)
-		}
-		return slices.Sorted(slices.Values(ids))
-	},
-	"shorten": text.TruncateMiddle,
+	"table":    table,
+	"shorten":  text.TruncateMiddle,
 }
 
 // page returns the page of the template with the given name.
 func (q *Quiz) page(name string) ([]byte, error) {
-	// A case is drawn by a template of its own, which has no other way to the syllabus.
-	syllabus := template.FuncMap{"syllabus": func() Syllabus { return q.Syllabus }}
+	// A case or a sheet is drawn by a template of its own, which has no other way to the quiz.
+	aboutQuiz := template.FuncMap{"syllabus": func() Syllabus { return q.Syllabus }, "sitting": q.Code}
 
-	templates, err := template.New("").Funcs(pageFunctions).Funcs(syllabus).ParseFS(pageFiles, "*")
+	templates, err := template.New("").Funcs(pageFunctions).Funcs(aboutQuiz).ParseFS(pageFiles, "*")
 	if err != nil {
 		return nil, err
 	}
@@ -63,22 +58,21 @@ func (q *Quiz) Checksum() string {
 	return checksum(parts)
 }
 
-// share returns a line for each topic with a member's partitions, or nil if the assignment lacks the member.
-func share(a group.Assignment, id string, topics []group.Topic) []string {
-	owned, isMember := a[id]
-	if !isMember {
-		return nil
+// table returns an assignment as a sheet asks for it: the headings, and then a row for each of its members.
+func table(req group.Request, a group.Assignment) [][]string {
+	rows := [][]string{{"member id"}}
+	for _, t := range req.Topics {
+		rows[0] = append(rows[0], t.Name)
 	}
 
-	var lines []string
-	for _, t := range topics {
-		numbers := strings.Trim(fmt.Sprint(owned[t.Name]), "[]")
-		if numbers == "" {
-			numbers = "–"
+	for _, id := range slices.Sorted(maps.Keys(a)) {
+		row := []string{id}
+		for _, t := range req.Topics {
+			row = append(row, cmp.Or(strings.Trim(fmt.Sprint(a[id][t.Name]), "[]"), "–"))
 		}
-		lines = append(lines, t.Name+": "+numbers)
+		rows = append(rows, row)
 	}
-	return lines
+	return rows
 }
 
 // Line returns the words for a line of the excerpt, such as "line 12" or "line 12 of helper.py".
@@ -102,11 +96,7 @@ var ordinals = []string{"first", "second", "third", "fourth", "fifth", "sixth"}
 
 // Worded returns one of the excerpt's questions with its words.
 func (e *Excerpt) Worded(q Question) wordedQuestion {
-	worded := wordedQuestion{Question: q, Line: e.Line(q.Place)}
-	if q.Variable != "" {
-		worded.Ordinal = ordinals[q.Time-1]
-	}
-	return worded
+	return wordedQuestion{Question: q, Line: e.Line(q.Place), Ordinal: ordinals[q.Time-1]}
 }
 
 // AsksAbout reports whether a question is about a line.

@@ -5,15 +5,17 @@
 //
 // The key must never be wrong, so a question on the code is asked only if all of this holds:
 //
-//   - It is about a simple statement that is alone on its line (statement.go).
+//   - It is about a simple assignment that is alone on its line (statement.go).
 //   - A reader can see when that line runs. That is not so in a comparator, for example (history.go).
-//   - The sheet shows all that the answer depends on (excerpt.go, sight.go).
+//   - The sheet shows all that the answer depends on (definition.go, sight.go).
 //   - Its answer is the same in every call, whatever the names and the order of maps and sets are (examine.go).
 //
-// choose.go picks two of the questions that are left. A sheet without them has two more cases.
+// choose.go picks two of the questions that are left, with answers that cannot be guessed. A sheet without them has
+// two more cases. sitting.go does all this for a class.
 package quiz
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
@@ -21,8 +23,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
-
-	"muster/grader/internal/kafka/group"
 )
 
 // A Quiz is one sitting.
@@ -65,43 +65,47 @@ const (
 	spares    = 5
 )
 
-// SeedOf returns the seed for the questions on a student's code. It does not reveal the seed of the results.
-func (q *Quiz) SeedOf(s Student) uint64 { return q.derive(s, "code") }
+// seeds returns a student's seeds for one use: that for the class's sitting, and then any for one of their own. So a
+// later sheet can work out what the first has asked. The seeds do not reveal that of the results.
+func (q *Quiz) seeds(s Student, use string) []uint64 {
+	sum := sha256.Sum256(fmt.Appendln(nil, "quiz", q.Seed, use, s.Identity))
+	seeds := []uint64{binary.BigEndian.Uint64(sum[:])}
+	if q.Only != "" {
+		seeds = append(seeds, binary.BigEndian.Uint64(sum[8:]))
+	}
+	return seeds
+}
 
-func (q *Quiz) derive(s Student, use string) uint64 {
-	sum := sha256.Sum256(fmt.Appendln(nil, "quiz", q.Seed, q.Only != "", use, s.Identity))
-	return binary.BigEndian.Uint64(sum[:])
+// Code tells the sitting from all others. Unlike the code of a sheet, it does not change with the students' work.
+func (q *Quiz) Code() string { return strings.ToUpper(checksum("sitting", q.Seed, q.Only)[:4]) }
+
+// Title returns the words for the sitting, such as "sitting 3F9A, of the class".
+func (q *Quiz) Title() string {
+	return fmt.Sprintf("sitting %s, of %s", q.Code(), cmp.Or(q.Only, "the class"))
 }
 
 func newRandom(seed uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, 0)) }
 
-// Add adds the sheet of a student, with what Examine has found in their program.
-func (q *Quiz) Add(s Student, f Finding) {
-	cases := questions
-	if f.Excerpt != nil {
-		cases = perPage
+// add adds the sheet of a student, with what Examine has found in their program.
+func (q *Quiz) add(s Student, f Finding) {
+	sheet := Sheet{Student: s, Finding: f}
+	for _, seed := range q.seeds(s, "cases") {
+		sheet.Cases = q.Syllabus.cases(newRandom(seed), sheet.Cases)
 	}
-
-	sheet, r := Sheet{Student: s, Finding: f}, newRandom(q.derive(s, "cases"))
-	for i := range cases {
-		ops := q.Syllabus.Ops
-		if ops[i%len(ops)] == group.Decode {
-			sheet.Cases = append(sheet.Cases, q.Syllabus.decodeCase(r))
-		} else {
-			sheet.Cases = append(sheet.Cases, q.Syllabus.assignCase(r))
-		}
+	if f.Excerpt != nil {
+		sheet.Cases = sheet.Cases[:perPage]
 	}
 
 	// The seed is in the code, so that nobody can find the answers by trying which of them give that code.
-	sum := checksum(q.derive(s, "sheet"), sheet.Student, sheet.Cases, f.Excerpt.withoutValues())
+	sum := checksum(q.seeds(s, "sheet"), sheet.Student, sheet.Cases, f.Excerpt.withoutValues())
 	sheet.Code = strings.ToUpper(sum[:3] + "-" + sum[3:6])
 	q.Sheets = append(q.Sheets, sheet)
 }
 
-// AddSpares adds the sheets without a name.
-func (q *Quiz) AddSpares() {
+// addSpares adds the sheets without a name.
+func (q *Quiz) addSpares() {
 	for i := range spares {
-		q.Add(Student{Identity: fmt.Sprint("\nspare ", i)}, Finding{Reason: "This is a spare sheet."})
+		q.add(Student{Identity: fmt.Sprint("\nspare ", i)}, Finding{Reason: "This is a spare sheet."})
 	}
 }
 

@@ -31,7 +31,7 @@ var everything = Syllabus{
 func newQuiz(syllabus Syllabus, seed uint64, only string, students int) *Quiz {
 	q := &Quiz{Syllabus: syllabus, Seed: seed, Only: only}
 	for i := range students {
-		q.Add(Student{Name: fmt.Sprint("Student ", i), Identity: fmt.Sprint(i)}, Finding{Reason: "No upload."})
+		q.add(Student{Name: fmt.Sprint("Student ", i), Identity: fmt.Sprint(i)}, Finding{Reason: "No upload."})
 	}
 	return q
 }
@@ -120,17 +120,35 @@ func TestCasesFollowFromSeedAndStudent(t *testing.T) {
 	}
 
 	withSpares := newQuiz(everything, 7, "", students)
-	withSpares.AddSpares()
+	withSpares.addSpares()
 	otherSeed, separate := newQuiz(everything, 8, "", students), newQuiz(everything, 7, "Ann", students)
 	seen := map[string]bool{}
 	for _, q := range []*Quiz{withSpares, otherSeed, separate} {
 		for _, s := range q.Sheets {
-			for _, part := range []any{s.Code, s.Cases[0].Request, s.Cases[1].Request, q.SeedOf(s.Student)} {
+			for _, part := range []any{s.Code, s.Cases[0].Request, s.Cases[1].Request, q.seeds(s.Student, "code")} {
 				if seen[fmt.Sprint(part)] {
 					t.Errorf("%v is on two sheets", part)
 				}
 				seen[fmt.Sprint(part)] = true
 			}
+		}
+	}
+}
+
+// A course that asks little has so few cases that chance alone would repeat one.
+func TestLaterSittingHasOtherCases(t *testing.T) {
+	for _, syllabus := range []Syllabus{everything, {Ops: []group.Op{group.Assign}}} {
+		first, later := newQuiz(syllabus, 7, "", 500), newQuiz(syllabus, 7, "Ann", 500)
+		for i, sheet := range later.Sheets {
+			for _, c := range sheet.Cases {
+				isSame := func(other Case) bool { return gocmp.Equal(other.Request, c.Request) }
+				if slices.ContainsFunc(first.Sheets[i].Cases, isSame) {
+					t.Fatalf("%+v is asked again", c.Request)
+				}
+			}
+		}
+		if first.Code() == later.Code() || first.Code() == newQuiz(syllabus, 8, "", 0).Code() {
+			t.Errorf("two sittings have the code %s", first.Code())
 		}
 	}
 }
@@ -211,7 +229,7 @@ func TestPages(t *testing.T) {
 	const markup, seed = `</div><script>alert("&")</script>`, 123456789
 
 	q, first := &Quiz{Syllabus: everything, Seed: seed}, text.Place{File: "<i>.py", Line: 1}
-	q.Add(Student{Name: "<i>Ann", ID: "<i>7"}, Finding{Excerpt: &Excerpt{
+	q.add(Student{Name: "<i>Ann", ID: "<i>7"}, Finding{Excerpt: &Excerpt{
 		Input: everything.inputs(newRandom(1))[0],
 		Entry: first,
 		Lines: []Line{
@@ -219,8 +237,8 @@ func TestPages(t *testing.T) {
 			{Place: text.Place{File: "b.py", Line: 9}, Code: "n += 1"},
 		},
 		Questions: []Question{
-			{Place: first, Variable: "start", Time: 2, Answer: "4712", Values: []string{"4713"}},
-			{Place: text.Place{File: "b.py", Line: 9}, Answer: "4714"},
+			{Place: first, Variable: "start", Time: 2, Values: []int{4713, 4712}},
+			{Place: text.Place{File: "b.py", Line: 9}, Variable: "n", Time: 1, Values: []int{4714}},
 		},
 	}})
 	sheet := q.Sheets[0]
@@ -236,14 +254,14 @@ func TestPages(t *testing.T) {
 		for _, want := range []string{
 			markup, "<i>Ann (<i>7)", sheet.Code,
 			"What is the new value of start when line 1 of <i>.py runs for the second time?",
-			"How many times does line 9 of b.py run in all?",
+			"What is the new value of n when line 9 of b.py runs for the first time?",
 		} {
 			if !strings.Contains(words, want) {
 				t.Errorf("%s lacks %q", name, want)
 			}
 		}
 		topics := group.Names(sheet.Cases[0].Answer.Subscription.Topics)
-		for _, answer := range []string{"4711", "4712", "4713", "4714", topics, ": 0 1", "as numbers"} {
+		for _, answer := range []string{"4711", "4712", "4713", "4714", topics, "0 1", "as numbers"} {
 			if strings.Contains(words, answer) != hasAnswers {
 				t.Errorf("%s has %q: %v", name, answer, !hasAnswers)
 			}
@@ -274,7 +292,7 @@ func TestCopiesHaveEveryOrderOfAHashMap(t *testing.T) {
 
 	factorial := map[int]int{1: 1, 2: 2, 3: 6}
 	for _, input := range everything.inputs(newRandom(5))[:3] {
-		requests, _ := withCopies(newRandom(namesSeed), input)
+		requests := withCopies(newRandom(namesSeed), input)
 		ofIDs, ofTopics := map[string]bool{"": true}, map[string]bool{"": true}
 		for _, req := range requests[1:] {
 			var ids, topics []string

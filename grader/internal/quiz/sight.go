@@ -18,7 +18,7 @@ var (
 		`(?i:\b(rand|random|randint|randrange|choice|shuffle|secrets|time|thread|threading|executors?)\s*[.(])|` +
 			`\b(Date|Random|Thread|parallel|parallelStream|currentTimeMillis|nanoTime|await)\b|^go\s`)
 
-	// cache matches a decorator of Python that keeps a function from running again. A sheet has no decorators.
+	// cache matches a decorator of Python that keeps a function from running again.
 	cache = regexp.MustCompile(`^@.*cache`)
 
 	// misread matches source code that would be printed wrongly. Only some languages begin a new line at the first
@@ -29,8 +29,7 @@ var (
 // isOutOfSight reports whether a line of a sheet can make the call depend on something that the sheet lacks. isInClass
 // is true if the sheet shows the line's class.
 func (s source) isOutOfSight(at text.Place, isInClass bool) bool {
-	above := text.Place{File: at.File, Line: max(1, at.Line-1)}
-	if unpredictable.MatchString(s.line(at)) || cache.MatchString(s.line(above)) || s.isMisread[at.File] {
+	if unpredictable.MatchString(s.line(at)) || cache.MatchString(s.line(at)) || s.isMisread[at.File] {
 		return true
 	}
 	if s.isInFunction(at) {
@@ -39,7 +38,8 @@ func (s source) isOutOfSight(at text.Place, isInClass bool) bool {
 
 	// A test call may have changed a global variable. Or it is set in a branch or a loop, of which a listing has only
 	// the assignments.
-	return s.RanAtLoad || !isInClass && s.Declarations[at] > 0 && s.indent(at) > 0
+	isAssignment := s.Declarations[at] > 0 || importStatement.MatchString(s.line(at))
+	return s.RanAtLoad || !isInClass && isAssignment && s.indent(at) > 0
 }
 
 var (

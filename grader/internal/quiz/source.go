@@ -80,51 +80,15 @@ func lazily(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }
 
-// definition captures a name that the first line of a function may define, as in "def f(", "f := func(" or "f[T any](".
-var definition = lazily(`(` + namePattern + `)(?:\[[^\]]+\])?\s*(?:\(|:?=|:)`)
+// defined captures a name that the first line of a function may define, as in "def f(", "f := func(" or "f[T any](".
+var defined = lazily(`(` + namePattern + `)(?:\[[^\]]+\])?\s*(?:\(|:?=|:)`)
 
 // nameOf returns the name of the function that begins on a line, or "".
 func (s source) nameOf(function text.Place) string {
-	for _, m := range definition().FindAllStringSubmatch(s.line(function), -1) {
+	for _, m := range defined().FindAllStringSubmatch(s.line(function), -1) {
 		if m[1] != "func" && m[1] != "function" {
 			return m[1]
 		}
 	}
 	return ""
-}
-
-// A class is a class, a record or the like, outside of all functions.
-type class struct {
-	name string
-
-	// lines has its first line, and those up to its end that belong to no function and to no other class.
-	lines []text.Place
-	last  int
-}
-
-var classHeader = lazily(`^(?:\w+\s+)*(?:class|record|enum|interface)\s+(` + namePattern + `)`)
-
-// classes returns the classes of a file. Each ends where its indentation does.
-func (s source) classes(file string) []*class {
-	var all, open []*class
-	for at := (text.Place{File: file, Line: 1}); at.Line <= len(s.files[file]); at.Line++ {
-		code := s.line(at)
-		for code != "" && code != "{" && len(open) > 0 && s.indent(at) <= s.indent(open[len(open)-1].lines[0]) {
-			open = open[:len(open)-1]
-		}
-		if m := classHeader().FindStringSubmatch(code); m != nil && s.Functions[at] == 0 {
-			c := &class{name: m[1]}
-			all, open = append(all, c), append(open, c)
-		}
-
-		last, isFunction := s.Functions[at]
-		if len(open) > 0 && !isFunction && !strings.HasPrefix(code, "@") {
-			open[len(open)-1].lines = append(open[len(open)-1].lines, at)
-		}
-		at.Line = max(at.Line, last)
-		for _, c := range open {
-			c.last = at.Line
-		}
-	}
-	return all
 }

@@ -7,7 +7,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A statement is a simple statement that is alone on its line.
+// A statement is a simple assignment that is alone on its line.
 type statement struct {
 	place text.Place
 	code  string
@@ -19,9 +19,6 @@ type statement struct {
 const variablePattern = namePattern + `(?:\.` + namePattern + `)*`
 
 var (
-	// action matches a line that does something, unlike a mere declaration.
-	action = lazily(`^(return|break|continue)\b|^(\+\+|--)|^` + namePattern + `.*([=(]|\+\+|--)`)
-
 	// compound matches a line with a branch, a loop, a function, a comprehension or a second statement. Parts of such
 	// a line run more or less often than the rest.
 	compound = regexp.MustCompile(
@@ -34,22 +31,24 @@ var (
 		`\s*(?:[-+*/%:|&^<>]*=[^=]|(?:\+\+|--);?$)`)
 )
 
-// statementAt returns the statement on a line. It returns false unless that is simple and alone.
-func (s source) statementAt(at text.Place) (statement, bool) {
+// statementAt returns the statement on a line. It has no variables unless it is a simple assignment, and alone.
+func (s source) statementAt(at text.Place) statement {
 	if _, beginsFunction := s.Functions[at]; beginsFunction || s.Statements[at] != at.Line {
-		return statement{}, false
+		return statement{}
 	}
 	for first, last := range s.Statements {
 		if first.File == at.File && first.Line < at.Line && last == at.Line {
-			return statement{}, false
+			return statement{}
 		}
 	}
 
 	st := statement{place: at, code: s.line(at)}
-	if m := assignment().FindStringSubmatch(st.code); m != nil {
-		st.variables = strings.Fields(strings.ReplaceAll(m[1], ",", " "))
+	m := assignment().FindStringSubmatch(st.code)
+	if m == nil || compound.MatchString(st.code) || !isBalanced(st.code) {
+		return statement{}
 	}
-	return st, action().MatchString(st.code) && !compound.MatchString(st.code) && isBalanced(st.code)
+	st.variables = strings.Fields(strings.ReplaceAll(m[1], ",", " "))
+	return st
 }
 
 // isBalanced reports whether code closes the brackets that it opens, and no others.

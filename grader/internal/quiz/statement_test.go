@@ -1,6 +1,7 @@
 package quiz
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,16 +11,16 @@ import (
 )
 
 func TestStatementAt(t *testing.T) {
-	const notSimple = "not simple"
+	const notSimple = ""
 	for language, lines := range map[submission.Language]map[string]string{
 		submission.Python: {
 			"start = i * q // 2  # for each; if": "start",
 			"q, r = divmod(n, m)":                "q r",
 			"self.pos += 2":                      "self.pos",
 			"n: int = a if b else c":             "n",
-			"result[m.id] = {}":                  "",
-			"ids.append(x == y)":                 "",
-			"continue":                           "",
+			"result[m.id] = {}":                  notSimple,
+			"ids.append(x == y)":                 notSimple,
+			"continue":                           notSimple,
 			"a = 1; b = 2":                       notSimple,
 			"else: n = 1":                        notSimple,
 			"if a: n = 1":                        notSimple,
@@ -40,7 +41,7 @@ func TestStatementAt(t *testing.T) {
 		},
 		submission.JavaScript: {
 			"const [q, r] = split(n, m);":    "q r",
-			"++next;":                        "",
+			"++next;":                        notSimple,
 			"let a = 1, b = 2;":              "a",
 			"if (size) n++;":                 notSimple,
 			"} else n++;":                    notSimple,
@@ -49,7 +50,7 @@ func TestStatementAt(t *testing.T) {
 		},
 		submission.Java: {
 			"final int size = q + (i < r ? 1 : 0);": "size",
-			"List<Integer> all = new List<>();":     "",
+			"List<Integer> all = new List<>();":     notSimple,
 			"this.pos -= 4; // back":                "this.pos",
 			"int size;":                             notSimple,
 			"for (int i = 0; i < n; i++) a++;":      notSimple,
@@ -63,11 +64,7 @@ func TestStatementAt(t *testing.T) {
 				Files: submission.Files{"a": []byte("\t" + code)}, Statements: map[text.Place]int{at: 1},
 			}, language)
 
-			got := notSimple
-			if st, ok := s.statementAt(at); ok {
-				got = strings.Join(st.variables, " ")
-			}
-			if got != want {
+			if got := strings.Join(s.statementAt(at).variables, " "); got != want {
 				t.Errorf("%v: %q gives %q, want %q", language, code, got, want)
 			}
 		}
@@ -75,33 +72,27 @@ func TestStatementAt(t *testing.T) {
 }
 
 func TestQuestionsGiveNothingAway(t *testing.T) {
-	newFact := func(code, variable string, steps int, values ...string) *fact {
-		st := statement{code: code, place: text.Place{Line: len(code)}}
-		f := &fact{statement: st, variable: variable, values: values}
-		for range values {
-			f.steps = append(f.steps, steps)
-		}
-		return f
+	newFact := func(steps int, values, inLarger []int) *fact {
+		return &fact{variable: "n", values: values, inLarger: inLarger, steps: slices.Repeat([]int{steps}, len(values))}
 	}
 
-	good := newFact("start += size", "start", 20, "9", "9")
-	input := everything.inputs(newRandom(1))[0]
+	good := newFact(20, []int{9}, []int{12})
 	for name, f := range map[string]*fact{
-		"a literal":            newFact("n = 4", "n", 5, "4", "4"),
-		"a text literal":       newFact(`s = "none"`, "s", 5, `"none"`),
-		"a line that ran once": newFact("f()", "", 5, ""),
-		"too many steps":       newFact("n = a + b", "n", maxSteps+1, "4"),
-		"too long a call":      newFact("g(a)", "", maxSteps+1, "", ""),
-		"the same answer":      newFact("end = a * b", "end", 5, "9"),
+		"a constant":            newFact(5, []int{8, 8}, []int{8, 8}),
+		"too many steps":        newFact(maxSteps+1, []int{8}, []int{11}),
+		"the same answer":       newFact(5, []int{9}, []int{13}),
+		"a small number":        newFact(5, []int{0, 1, 2, 3}, []int{9, 9, 9, 9}),
+		"the partitions":        newFact(5, []int{7, 6, 10}, []int{13, 12, 22}),
+		"all the subscriptions": newFact(5, []int{5}, []int{6}),
 	} {
-		if got := choose(newRandom(1), []*fact{good, f}, input); got != nil {
+		if got := choose(newRandom(1), []*fact{good, f}, countable(input)); got != nil {
 			t.Errorf("%s: the questions are %+v", name, got)
 		}
 	}
 
-	// A counter's values are the numbers of its runs, until it starts again.
-	got := choose(newRandom(1), []*fact{good, newFact("p++", "p", 5, "1", "2", "3", "1")}, input)
-	if len(got) != 2 || got[0].Variable != "p" || got[0].Time != 4 {
+	// A counter's values are the numbers of its runs, until it jumps.
+	got := choose(newRandom(1), []*fact{good, newFact(5, []int{1, 2, 3, 4, 8}, []int{1, 2, 3, 4, 5})}, nil)
+	if len(got) != 2 || got[1].Time != 5 {
 		t.Errorf("the questions on a counter are %+v", got)
 	}
 }

@@ -49,6 +49,9 @@ type Recording struct {
 	// branch counts as a statement that ends with its condition.
 	Functions, Statements, Declarations map[text.Place]int
 
+	// Declared has the names that each declaration declares or changes.
+	Declared map[text.Place][]string
+
 	// RanAtLoad is like Trace.RanAtLoad.
 	RanAtLoad bool
 }
@@ -93,7 +96,7 @@ func (rec *Recorder) Record(ctx context.Context, limits student.Limits, requests
 	}
 	return &Recording{
 		Calls: calls, Listing: r.listing(), Files: rec.own, RanAtLoad: r.lastAtLoad.IsKnown(),
-		Functions: r.functions, Statements: r.statements, Declarations: r.declarations,
+		Functions: r.functions, Statements: r.statements, Declarations: r.declarations, Declared: r.declared,
 	}, nil
 }
 

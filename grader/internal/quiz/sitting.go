@@ -1,4 +1,4 @@
-package command
+package quiz
 
 import (
 	"bytes"
@@ -11,38 +11,35 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/class/export"
-	"muster/grader/internal/class/gradebook"
-	"muster/grader/internal/quiz"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
 
-// A sitting joins the students of a results folder with what their programs give a quiz to ask.
-type sitting struct {
-	quiz *quiz.Quiz
+// A Sitting joins the students of a results folder with what their programs give a quiz to ask.
+type Sitting struct {
+	*Quiz
 
 	// seats is sorted by name, so that the sheets are easy to hand out.
 	seats []*seat
 
 	// uploads has those that are to be examined.
-	uploads []*quizUpload
+	uploads []*upload
 }
 
 // A seat is one student of a sitting.
 type seat struct {
-	quiz.Student
+	Student
 	upload  string
-	finding quiz.Finding
+	finding Finding
 }
 
-// A quizUpload is a graded upload with its students.
-type quizUpload struct {
+// An upload is a graded upload with its students.
+type upload struct {
 	class.GradedUpload
 	name  string
 	seats []*seat
@@ -51,37 +48,41 @@ type quizUpload struct {
 
 // These are the findings for which no program runs.
 var (
-	noUpload     = quiz.Finding{Reason: "The student has no upload."}
-	notGraded    = quiz.Finding{Reason: "The upload has no program that could be graded."}
-	notInExports = quiz.Finding{Reason: "The upload that was graded is in none of the given exports."}
+	noUpload     = Finding{Reason: "The student has no upload."}
+	notGraded    = Finding{Reason: "The upload has no program that could be graded."}
+	notInExports = Finding{Reason: "The upload that was graded is in none of the given exports."}
 )
 
-// newSitting returns the sitting of some students. isSeparate is true if they are not the whole class.
-func newSitting(q *quiz.Quiz, students []*gradebook.Student, isSeparate bool) *sitting {
-	s, namesakes := &sitting{quiz: q}, map[string]int{}
+// NewSitting returns the sitting of a class, whose uploads are in some exports. Unless only is "", the sitting is for
+// the student or the team with that name or id.
+func NewSitting(q *Quiz, store *class.Store, exports []export.Roster, only string) (*Sitting, error) {
+	students, err := store.Students(only)
+	if err != nil {
+		return nil, err
+	}
+
+	s := &Sitting{Quiz: q}
 	for _, student := range students {
 		id := cmp.Or(student.IDs...)
 		if student.Name == "" {
 			id = cmp.Or(id, student.Upload)
 		}
-
-		key := text.Fold(cmp.Or(id, student.Name))
-		namesakes[key]++
-		s.seats = append(s.seats, &seat{upload: student.Upload, finding: noUpload, Student: quiz.Student{
-			Name: text.EscapeLine(student.Name), ID: text.EscapeLine(id), Identity: fmt.Sprintln(key, namesakes[key]),
+		s.seats = append(s.seats, &seat{upload: student.Upload, finding: noUpload, Student: Student{
+			Name: text.EscapeLine(student.Name), ID: text.EscapeLine(id),
+			Identity: text.Fold(cmp.Or(id, student.Name+" "+student.Upload)),
 		}})
 	}
 	slices.SortStableFunc(s.seats, func(a, b *seat) int {
 		return strings.Compare(text.Fold(a.label()), text.Fold(b.label()))
 	})
 
-	if isSeparate {
+	if only != "" {
 		q.Only = s.seats[0].label()
 		if len(s.seats) > 1 {
 			q.Only = s.seats[0].upload
 		}
 	}
-	return s
+	return s, s.findUploads(store, exports)
 }
 
 // label returns the student's name and id.
@@ -89,8 +90,8 @@ func (s *seat) label() string { return strings.TrimSpace(s.Name + " " + s.ID) }
 
 // findUploads looks for the graded uploads in some exports. It returns an error if these have none of them, since the
 // sheets of the wrong export would replace better ones.
-func (s *sitting) findUploads(store *class.Store, exports []export.Roster) error {
-	byName := map[string]*quizUpload{}
+func (s *Sitting) findUploads(store *class.Store, exports []export.Roster) error {
+	byName := map[string]*upload{}
 	for _, seat := range s.seats {
 		if seat.upload == "" {
 			continue
@@ -102,7 +103,7 @@ func (s *sitting) findUploads(store *class.Store, exports []export.Roster) error
 			if err != nil {
 				return err
 			}
-			u = &quizUpload{GradedUpload: graded, name: seat.upload}
+			u = &upload{GradedUpload: graded, name: seat.upload}
 			byName[u.name] = u
 		}
 
@@ -110,7 +111,7 @@ func (s *sitting) findUploads(store *class.Store, exports []export.Roster) error
 		case u.Work == nil || u.Verdict == report.NotGraded:
 			seat.finding = notGraded
 		case u.Verdict == report.Broken:
-			seat.finding = quiz.DoesNotRun
+			seat.finding = doesNotRun
 		case u.Path == "":
 			seat.finding = notInExports
 		default:
@@ -120,7 +121,7 @@ func (s *sitting) findUploads(store *class.Store, exports []export.Roster) error
 		}
 	}
 
-	if missing := s.missing(); missing != nil && s.uploads == nil {
+	if missing := s.Missing(); missing != nil && s.uploads == nil {
 		who := missing[0]
 		if len(missing) > 1 {
 			who = "any student, such as " + who
@@ -131,8 +132,8 @@ func (s *sitting) findUploads(store *class.Store, exports []export.Roster) error
 	return nil
 }
 
-// missing returns the students whose graded upload is in none of the exports.
-func (s *sitting) missing() []string {
+// Missing returns the students whose graded upload is in none of the exports.
+func (s *Sitting) Missing() []string {
 	var labels []string
 	for _, seat := range s.seats {
 		if seat.finding == notInExports {
@@ -142,40 +143,53 @@ func (s *sitting) missing() []string {
 	return labels
 }
 
-// examine runs the examine command on each upload, several at a time. It returns an error only if ctx has ended.
-func (s *sitting) examine(ctx context.Context, command class.Subprocess, progress *classProgress) error {
-	progress.began = time.Now()
+// Uploads returns the names of the uploads that AddSheets examines.
+func (s *Sitting) Uploads() []string {
+	var names []string
 	for _, u := range s.uploads {
-		progress.waiting = append(progress.waiting, u.name)
+		names = append(names, u.name)
 	}
-	progress.line.Start("")
-	progress.update()
+	return names
+}
 
+// AddSheets runs a command that calls Examine on each upload, several at a time. Then it adds a sheet for each student,
+// and the spares if the quiz is for the whole class. The calls of done never overlap. AddSheets returns an error only
+// if ctx has ended.
+func (s *Sitting) AddSheets(ctx context.Context, command class.Subprocess, done func(name string, f Finding)) error {
 	var running errgroup.Group
 	running.SetLimit(runtime.GOMAXPROCS(0))
-	var mu sync.Mutex // mu guards progress.
+	var mu sync.Mutex
 	for _, u := range s.uploads {
 		running.Go(func() error {
-			if u.err = u.examine(ctx, command, s.quiz); ctx.Err() != nil {
+			if u.err = u.examine(ctx, command, s.Quiz); ctx.Err() != nil {
 				return ctx.Err()
 			}
 
 			mu.Lock()
 			defer mu.Unlock()
-			progress.graded++
-			progress.finish(u.name, u.outcome())
+			done(u.name, u.seats[0].finding)
 			return nil
 		})
 	}
-	return running.Wait()
+	if err := running.Wait(); err != nil {
+		return err
+	}
+
+	for _, seat := range s.seats {
+		s.add(seat.Student, seat.finding)
+	}
+	if s.Only == "" {
+		s.addSpares()
+	}
+	return nil
 }
 
 // examine sets the finding of each student of the upload.
-func (u *quizUpload) examine(ctx context.Context, command class.Subprocess, q *quiz.Quiz) error {
-	task := examineTask{Syllabus: q.Syllabus, Trials: u.Work.Programs}
+func (u *upload) examine(ctx context.Context, command class.Subprocess, q *Quiz) error {
+	task := Task{Syllabus: q.Syllabus, Trials: u.Work.Programs}
 	for _, seat := range u.seats {
-		task.Seeds = append(task.Seeds, q.SeedOf(seat.Student))
-		seat.finding = quiz.Finding{Reason: "This machine could not run the program."}
+		task.Seeds = append(task.Seeds, q.seeds(seat.Student, "code"))
+		seat.finding = Finding{Reason: "This machine could not run the program."}
 	}
 	input, err := json.Marshal(task)
 	if err != nil {
@@ -188,7 +202,7 @@ func (u *quizUpload) examine(ctx context.Context, command class.Subprocess, q *q
 		return err
 	}
 
-	var findings []quiz.Finding
+	var findings []Finding
 	if err := json.Unmarshal(output.Bytes(), &findings); err != nil || len(findings) != len(u.seats) {
 		return errors.New("the result cannot be read")
 	}
@@ -198,26 +212,9 @@ func (u *quizUpload) examine(ctx context.Context, command class.Subprocess, q *q
 	return nil
 }
 
-func (u *quizUpload) outcome() string {
-	if u.seats[0].finding.Excerpt == nil {
-		return "no questions on the code"
-	}
-	return "two questions on the code"
-}
-
-// addSheets adds a sheet for each student to the quiz, and the spares if it is for the whole class.
-func (s *sitting) addSheets() {
-	for _, seat := range s.seats {
-		s.quiz.Add(seat.Student, seat.finding)
-	}
-	if s.quiz.Only == "" {
-		s.quiz.AddSpares()
-	}
-}
-
-// machineError returns an error if the machine has failed on an upload.
-func (s *sitting) machineError() error {
-	failed := slices.DeleteFunc(slices.Clone(s.uploads), func(u *quizUpload) bool { return u.err == nil })
+// MachineError returns an error if the machine has failed on an upload.
+func (s *Sitting) MachineError() error {
+	failed := slices.DeleteFunc(slices.Clone(s.uploads), func(u *upload) bool { return u.err == nil })
 	if len(failed) == 0 {
 		return nil
 	}
