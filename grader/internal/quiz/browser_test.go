@@ -107,9 +107,10 @@ func TestPrintedKey(t *testing.T) {
 	if len(cards) != len(q.Sheets) {
 		t.Fatalf("%d of %d students are kept together", len(cards), len(q.Sheets))
 	}
+	forScreen := regexp.MustCompile(`What|Wrong|code|instance_id`)
 	for i, card := range cards {
 		if !strings.Contains(card, "Sitting "+q.Code()+", sheet "+q.Sheets[i].Code) ||
-			!strings.Contains(card, "member id\t") || regexp.MustCompile(`What|Wrong|code|instance_id`).MatchString(card) {
+			!strings.Contains(card, "member id\t") || forScreen.MatchString(card) {
 			t.Errorf("the key of sheet %d is\n%s", i, card)
 		}
 	}

@@ -104,7 +104,7 @@ const (
 	errNotWritten  obstacle = "is not written yet"
 	errNoAnswer    obstacle = "crashes or does not end"
 	errNotRecorded obstacle = "runs too many lines, or cannot be recorded"
-	errNoQuestion  obstacle = "has no two simple assignments of numbers that a reader can work out in time, but not guess"
+	errNoQuestion  obstacle = "has no two simple assignments whose numbers can be worked out in time, but not guessed"
 	errTooLong     obstacle = "does not fit on a page"
 	errNotInSight  obstacle = "may depend on something that a sheet cannot show, such as chance, a thread, " +
 		"a cache or the order of a map or set"

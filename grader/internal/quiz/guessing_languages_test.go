@@ -59,7 +59,7 @@ func TestGuessingDoesNotPay(t *testing.T) {
 			inTables = append(inTables, int(topic.Partitions))
 		}
 		for _, answer := range f.answers() {
-			if sheets[answer]++; slices.Contains(inTables, answer) || slices.Max(inTables) > 50 {
+			if sheets[answer]++; slices.Contains(inTables, answer) || slices.Max(inTables) >= 60 {
 				t.Errorf("seed %d has the answer %d for %+v", seed, answer, f.Excerpt.Input)
 			}
 		}

@@ -14,6 +14,9 @@ type history struct {
 	// runs has each run of the line, in the order in which they have ended.
 	runs []run
 
+	// visits counts how often a reader has come to the line.
+	visits int
+
 	// open counts the runs that have begun, but not ended.
 	open int
 
@@ -76,13 +79,18 @@ func (s source) follow(call trace.Call) map[text.Place]*history {
 		top := &stack[len(stack)-1]
 		top.current = e.Place
 
-		if top.isInSight && e.Place != previous { // A reader takes in a loop on one line at a glance.
-			steps, previous = steps+1, e.Place
-		}
 		if histories[e.Place] == nil {
 			histories[e.Place] = &history{}
 		}
 		h := histories[e.Place]
+
+		// A reader takes in a loop on one line at a glance, and any other once it has run a few times.
+		if top.isInSight && e.Place != previous {
+			previous = e.Place
+			if h.visits++; h.visits <= len(ordinals) {
+				steps++
+			}
+		}
 		h.add(e, steps)
 		h.isUnclear = h.isUnclear || !top.isInSight
 

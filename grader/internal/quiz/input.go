@@ -27,8 +27,8 @@ func (s Syllabus) inputs(r *rand.Rand) []group.Request {
 }
 
 // Most answers follow from a member's share of a topic. So each of many shares is as likely as any other. The smallest
-// is above all that can be counted in a group, and the largest keeps each count of partitions at 50 or below.
-const minShare, maxShare = 4, 16
+// is above all that can be counted in a group, and the largest keeps each count of partitions below 60.
+const minShare, maxShare = 6, 19
 
 // smallGroup returns a group with so many members and topics. If the course asks for that, one member wants only
 // one of the topics.

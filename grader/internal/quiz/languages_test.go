@@ -189,7 +189,7 @@ func TestReasons(t *testing.T) {
 	for _, test := range [][2]string{
 		{head + "    a = 3 + topics[0].partitions\n" + end, ""},
 		{head + "    a = 3 + len(members)\n" + end, "but not guess"},
-		{"try:\n    from math import ceil as up\nexcept OSError:\n    pass\n" + head + "    a = up(2)\n" + end, outOfSight},
+		{"if True:\n    from math import ceil as up\n" + head + "    a = up(2)\n" + end, outOfSight},
 		{head + "    a = members[7]\n" + end, "crashes or does not end"},
 		{head + "    return {m.id: {} for m in members}\n", "has no two simple assignments"},
 		{head + strings.Repeat("    a = 3 + len(members)\n", maxRows) + end, "does not fit"},
