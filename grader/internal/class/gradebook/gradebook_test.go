@@ -300,10 +300,10 @@ func TestKeptBeginsWithScoresThatDiffer(t *testing.T) {
 	want := []Remark{
 		{Name: "cem", Detail: "EX (the program earns 0)"},
 		{Name: "eve", Detail: "90 (the program earns 45)"},
-		{Name: "finn", Detail: "0.00 (the program earns 100, which add,0 gives)"},
-		{Name: "bob", Detail: "0.00 (not graded)"},
-		{Name: "dora", Detail: "80.00 (the program earns 80)"},
-		{Name: "ann", Detail: "0.00 (no submission found)"},
+		{Name: "finn", Detail: "0 (the program earns 100, which add,0 gives)"},
+		{Name: "bob", Detail: "0 (not graded)"},
+		{Name: "dora", Detail: "80 (the program earns 80)"},
+		{Name: "ann", Detail: "0 (no submission found)"},
 	}
 	if diff := cmp.Diff(want, outcome.Kept, withoutLinks); diff != "" || got != file {
 		t.Errorf("got %q (-want +got):\n%s", got, diff)
@@ -321,11 +321,11 @@ func TestKeptBeginsWithDeductionsFromAnOldScore(t *testing.T) {
 
 	earned := points{"bob": 45, "cem": 100, "dora": 6, "eve": 100, "finn": 6}
 	kept := []Remark{
-		{Name: "eve", Detail: "35.00 (the program earns 100; Muster last wrote 45)"},
-		{Name: "finn", Detail: "40.00 (the program earns 6; Muster last wrote 45)"},
-		{Name: "bob", Detail: "35.00 (the program earns 45)"},
-		{Name: "cem", Detail: "100.00 (the program earns 100)"},
-		{Name: "ann", Detail: "35.00 (no submission found)"},
+		{Name: "eve", Detail: "35 (the program earns 100; Muster last wrote 45)"},
+		{Name: "finn", Detail: "40 (the program earns 6; Muster last wrote 45)"},
+		{Name: "bob", Detail: "35 (the program earns 45)"},
+		{Name: "cem", Detail: "100 (the program earns 100)"},
+		{Name: "ann", Detail: "35 (no submission found)"},
 	}
 	notLowered := []Remark{{Name: "dora", Detail: "45 (the program earns 6)"}}
 
@@ -359,7 +359,7 @@ func TestKeptComparesLockedCellsOnTheScaleOfTheGradebook(t *testing.T) {
 			Name:   "Bob (Participant 2)",
 			Detail: "11,25 (Moodle has locked it; the program earns 25; Muster last wrote 11,25)",
 		},
-		{Name: "Ann (Participant 1)", Detail: "9,00 (Moodle has locked it; the program earns 11,25)"},
+		{Name: "Ann (Participant 1)", Detail: "9 (Moodle has locked it; the program earns 11,25)"},
 	}
 	if diff := cmp.Diff(want, o.Kept, withoutLinks); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -415,6 +415,41 @@ func TestRegrade(t *testing.T) {
 			filled, list, cell := plan.File, listOf(plan.Outcome, "ann"), history.Students[2].Cell
 			if string(filled) != file(words[2]) || cell != string(valueOf(words[2])) || list != words[3] {
 				t.Errorf("%s: the run %q gives %q, the cell %q and the list %s", name, step, filled, cell, list)
+			}
+		}
+	}
+}
+
+// Each run has the maximum, the course's points, what Ann's program earns of those, her cell in the download, and her
+// cell after the import.
+func TestNewMaximum(t *testing.T) {
+	for name, runs := range map[string][]string{
+		"a kept score keeps its share": {"20 100 100 - 20", "20 100 75 20 20", "100 100 75 20 100"},
+		"also on a smaller scale":      {"100 100 100 - 100", "90 100 50 100 90"},
+		"the platform has rescaled":    {"100 100 75 - 75", "20 100 50 15 15", "20 100 90 15 18"},
+		"both grow":                    {"100 100 80 - 80", "109 109 70 80 80"},
+		"both grow, and it rescales":   {"100 100 80 - 80", "109 109 80 87.2 80"},
+		"both grow in another unit":    {"20 100 100 - 20", "100 125 50 20 80", "100 125 50 20.0 80"},
+		"only the course grows":        {"100 100 80 - 80", "100 109 80 80 80"},
+		"the maximum catches up":       {"100 100 80 - 80", "100 109 80 80 80", "109 109 80 80 80"},
+		"a new unit comes later":       {"20 100 100 - 20", "20 125 100 20 20", "100 125 100 20 100"},
+		"a mistyped maximum":           {"20 100 75 - 15", "200 100 50 15 150", "20 100 50 15 15"},
+		"rounding is no reward":        {"20 3 1 - 6.67", "100 3 1 6.67 33.33"},
+		"a person's score stays":       {"20 100 50 - 10", "20 100 50 14 14", "100 100 50 14 14"},
+	} {
+		var history History
+		for _, step := range runs {
+			var points, earned int
+			var before, after string
+			options := named
+			fmt.Sscan(step, &options.Maximum, &points, &earned, &before, &after)
+
+			class := folders("ann")
+			book := mustParse(t, "id,lab\nann,"+before, options, class)
+			register, _ := NewRegister(Class{Uploads: class.Uploads, Book: book, History: history, Points: points}, nil)
+			plan := register.Plan(map[string]Grade{"ann": {Points: earned, Of: points}}, Permissions{}, time.Time{})
+			if history = plan.History; string(plan.File) != "id,lab\nann,"+after {
+				t.Errorf("%s: the run %q gives %q", name, step, plan.File)
 			}
 		}
 	}

@@ -101,7 +101,8 @@ func (b *Book) CheckHistory(h History) error {
 		present = append(present, b.keyOf(row))
 	}
 	if !export.IsSameClass(h.scoredRows(), present) {
-		return errors.New("they are of other students than this gradebook, or have the ids of another column")
+		return errors.New("they are of other students than this gradebook, or have the ids of another column. " +
+			"If the download is filtered, download the whole gradebook")
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ type Outcome struct {
 	IsWithOldDownload bool `json:"-"`
 
 	// IsPrecaution is true if the download shows all scores of the file. They are only there in case it is from
-	// before the import of an adjustment that has been deleted.
+	// before the import of a change that has been taken back.
 	IsPrecaution bool `json:"-"`
 
 	// Lowered, Raised and Replaced list the cells in which this run overwrites a different score. For Lowered
@@ -145,16 +145,17 @@ func (a *accountant) enter(s *Student, d decision) {
 
 // aboutCell returns the remark on a cell: how it changes, and why it does not get the student's score.
 func (a *accountant) aboutCell(s *Student, d decision) Remark {
-	change := fmt.Sprintf("was %s, is now %s", s.cellInWords(), a.register.scale.format(d.after))
+	scale := a.register.scale
+	change := fmt.Sprintf("was %s, is now %s", scale.inWords(d.before), scale.format(d.after))
 	switch {
 	case d.action == write && d.isMusters:
 		return s.remark(change)
 	case d.action == write:
 		return s.remark(change + " (" + a.explain(s, d) + ")")
 	case d.isMusters:
-		return s.remark("stays " + s.cellInWords())
+		return s.remark("stays " + scale.format(d.after))
 	}
-	return s.alert(s.cellWith(a.explain(s, d)))
+	return s.alert(a.cellWith(d, a.explain(s, d)))
 }
 
 // aboutKept returns the remark on a cell that rests on an earlier score. why says what the program earns now.
@@ -162,15 +163,15 @@ func (a *accountant) aboutKept(s *Student, d decision, why string) Remark {
 	if d.after != d.base {
 		why = "adjusted from " + a.register.scale.format(d.base) + "; " + why
 	}
-	return s.remark(fmt.Sprintf("%s (%s)", a.cellAfter(s), why))
+	return s.remark(a.cellWith(d, why))
 }
 
-// cellInWords returns a student's cell as the download shows it. The result is safe to print.
-func (s *Student) cellInWords() string { return text.EscapeLine(cmp.Or(s.Cell, "empty")) }
+// inWords returns what a cell holds. The result is safe to print.
+func (s Scale) inWords(v value) string { return text.EscapeLine(cmp.Or(s.format(v), "empty")) }
 
-// cellWith returns a student's cell, and some words about it.
-func (s *Student) cellWith(words string) string {
-	return fmt.Sprintf("%s (%s)", s.cellInWords(), words)
+// cellWith returns the value that a cell keeps, and some words about it.
+func (a *accountant) cellWith(d decision, words string) string {
+	return fmt.Sprintf("%s (%s)", a.register.scale.inWords(d.after), words)
 }
 
 // whatWasThere says what an orphaned cell had before its adjustment.
@@ -208,7 +209,7 @@ func (a *accountant) keep(s *Student, d decision) {
 	if cause := d.explanation().cause; cause != "" {
 		why = cause + "; " + why
 	}
-	*list = append(*list, s.remark(s.cellWith(why)))
+	*list = append(*list, s.remark(a.cellWith(d, why)))
 }
 
 func (a *accountant) leaveEmpty(s *Student, d decision) {

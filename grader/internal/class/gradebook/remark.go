@@ -66,6 +66,9 @@ func (p *Plan) Adjusted() []Remark {
 	}
 	for _, a := range p.register.unused {
 		detail := fmt.Sprintf("Line %d changes no score, since this student has left.", a.line)
+		if a.verb == withhold {
+			detail += " It still withholds the page of their upload."
+		}
 		remarks = append(remarks, Remark{Name: labelOf(a.student, ""), Detail: detail})
 	}
 

@@ -19,25 +19,30 @@ type base struct {
 	// Either is 0 if it is not known.
 	Maximum float64 `json:"maximum,omitempty"`
 	Points  int     `json:"points,omitempty"`
+
+	// IsOutgrown is true if the course has grown since, while the maximum has stayed.
+	IsOutgrown bool `json:"outgrown,omitempty"`
 }
 
 // on returns b on the scale of a result. The score keeps its share of the maximum: 20 of 20 becomes 100 of 100.
 // But if the course has grown along with the maximum, nobody has earned the new points yet, and the score keeps
-// its own: 80 of 100 becomes 80 of 109.
+// its own: 80 of 100 becomes 80 of 109. A maximum that grows later counts only if it catches up with the course.
+// Any other is merely a new unit.
 func (b base) on(r result) base {
+	// nearly allows for a round maximum, such as 22 in place of 21.8.
+	const nearly = 1.05
+
+	growth := float64(r.points) / float64(cmp.Or(b.Points, r.points, 1))
 	if b.Maximum == r.Maximum {
+		b.IsOutgrown = growth > 1
 		return b
 	}
 
-	next := base{Maximum: r.Maximum, Points: r.points}
-	if b.Score != empty {
-		factor := r.Maximum / cmp.Or(b.Maximum, r.Maximum)
-		if factor > 1 && 0 < b.Points && b.Points < r.points {
-			factor = max(1, factor*float64(b.Points)/float64(r.points))
-		}
-		next.Score = b.Score.times(factor, r.program)
+	factor := r.Maximum / cmp.Or(b.Maximum, r.Maximum)
+	if factor > 1 && growth > 1 && (!b.IsOutgrown || factor < nearly*growth) {
+		factor = max(1, factor/growth)
 	}
-	return next
+	return base{Score: b.Score.times(factor, r.program), Maximum: r.Maximum, Points: r.points}
 }
 
 // lowestBase returns the lowest base of some entries, on the scale of a result. An empty one is the lowest.

@@ -115,8 +115,8 @@ func (h History) Complete(points int, file []byte) History {
 				return
 			}
 			e.Maximum, e.Points = h.Scale.Maximum, points
-			if plain(e.Maximum).isBelow(e.Score) { // It was earned on a scale that is forgotten.
-				e.Score = empty
+			if score, _ := e.Score.number(); score > e.Maximum { // It was earned on a larger scale, which is forgotten.
+				e.base = base{Maximum: score}
 			}
 		})
 	}

@@ -310,7 +310,7 @@ func (c *Class) ChangedCells() []concern {
 		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
 		{Title: "Not lowered", Why: aboutLowering + needsExport, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: aboutAsking + "--lower.", Who: o.Lowered, InFull: true},
-		{Title: "On the new scale", Why: "Muster had written the old scores, for another maximum.", Who: o.Converted},
+		{Title: "On the new scale", Why: "The maximum has changed since Muster wrote these cells.", Who: o.Converted},
 		{Title: "Replaced", Why: aboutAsking + "--overwrite.", Who: o.Replaced, InFull: true},
 		{Title: "Restored", Why: aboutRestoring, Who: o.Restored, InFull: true},
 		{

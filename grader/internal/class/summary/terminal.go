@@ -98,7 +98,7 @@ func adviceOnImport(o *gradebook.Outcome) string {
 	case o.IsWithOldDownload:
 		return "It is the same file as last time. One import is enough."
 	case o.IsPrecaution:
-		return "It only undoes deleted adjustments, in case your download is from before their import. " +
+		return "It only undoes an earlier file, in case your download is from before its import. " +
 			"One import is enough."
 	case o.IsSameFile:
 		return "It is the same file as last time. If your download is a new one, and no copy, " +
