@@ -130,7 +130,8 @@ func (r *Run) checkGradebook() error {
 // hasHadGradebook reports whether an earlier run has filled a gradebook. The manifest knows that too, in case
 // the history is lost.
 func (r *Run) hasHadGradebook() bool {
-	return len(r.history.Gradebook.Rows) > 0 || r.earlierUploads() != nil && r.Flags().Gradebook().Maximum != 0
+	h := r.history.Gradebook
+	return len(h.Rows) > 0 || h.Students != nil || h.IsLost && r.Flags().Gradebook().Maximum != 0
 }
 
 // checkSeed returns an error if the earlier results have another seed.

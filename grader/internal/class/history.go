@@ -71,7 +71,9 @@ func (s Store) parseHistory(content []byte) (history, error) {
 
 	h.Gradebook = h.Gradebook.Complete(s.earlier.Points.total(), file)
 	hasHadHistory := s.earlier.Format == format || s.Flags().Gradebook().Maximum != 0
-	h.Gradebook.IsLost = content == nil && s.earlier.Shard == Whole && hasHadHistory
+	if content == nil && s.earlier.Shard == Whole && hasHadHistory {
+		h.Gradebook.IsLost = true
+	}
 	return h, nil
 }
 

@@ -61,7 +61,7 @@ const (
 // person has entered 15, and an adjustment sets 18. The next entry has the value 18, and still knows of the 15.
 // When the adjustment is deleted, the entry that follows from it has the value 15 again.
 func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
-	now, isSkipped, h := h.withOnlySets(r.sets()).observe(c, r)
+	now, isSkipped, h := h.withOnlySets(r).observe(c, r)
 	if now.Owner == platform && now.isScore() {
 		now.HasReplacedZero = true
 		h = h.withUpdated(now)
@@ -94,9 +94,9 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 	case !next.Value.isNumber():
 		d.reason, d.history = orphaned, d.history.withLatest(next)
 	case !isSkipped:
-		d.write(now, next, whyChanged(now, next, r))
+		d.write(now, next, r, whyChanged(now, next, r))
 	case p.Skipped || p.Overwrite:
-		d.write(now, next, retried)
+		d.write(now, next, r, retried)
 	default:
 		d.reason = skipped
 	}
@@ -133,7 +133,17 @@ func barrier(c shownCell, r result) (why reason, isBarred bool) {
 }
 
 // write changes the cell from one entry to another. Until a download shows the import, it may hold either.
-func (d *decision) write(from, to entry, why reason) {
+//
+// If the adjustments make the same value of an earlier base, no download can show that the program earns more.
+// So the base does not rise.
+func (d *decision) write(from, to entry, r result, why reason) {
+	for _, e := range append(slices.Clone(d.history.possible()), from) {
+		isEarlier := e.hasSameValue(to) || e.hasSameValue(from) && e.Score != empty
+		if adjusted, _ := r.adjust(e.on(r).Score); isEarlier && adjusted == to.Value {
+			to.base = lowestBase(r, to, e).on(r)
+		}
+	}
+
 	d.action, d.reason, d.after = write, why, to.Value
 	d.history = d.history.withLatest(from).withLatest(to)
 }

@@ -59,8 +59,8 @@ type History struct {
 
 	Adjustments pastAdjustments `json:"adjustments"`
 
-	// IsLost is true if the earlier runs have had a history, and this one only stands in for it.
-	IsLost bool `json:"-"`
+	// IsLost is true if the earlier runs have had a history, and no run has finished since that was lost.
+	IsLost bool `json:"lost,omitempty"`
 }
 
 // newScores has the scores in which a file to import differs from its download. It is keyed by Student.Key.

@@ -69,27 +69,30 @@ func (p *Plan) offer(upload string, action verb) Offer {
 }
 
 // whyNoRow says why a student is offered no row with an action, or returns "". To see whether a row would have
-// an effect, it tries one.
+// an effect, it tries a small amount and a large one, since a bonus above Moodle's maximum would hide the first.
 func (p *Plan) whyNoRow(s *Student, action verb) string {
-	const smallest = 0.01
-
 	for _, a := range s.adjustments {
 		if a.takesPlaceOf(action) {
 			return fmt.Sprintf("line %d of %s has %s", a.line, AdjustmentsFile, a.effect())
 		}
 	}
 
-	d, with := p.decisions[s], p.resultOf(s)
-	with.adjustments = append(slices.Clone(with.adjustments), Adjustment{verb: action, amount: smallest})
+	d := p.decisions[s]
+	hasEffect := func(a Adjustment) bool {
+		r := p.resultOf(s)
+		r.adjustments = append(slices.Clone(r.adjustments), a)
+		return p.decide(s, r).after != d.after
+	}
+	small, large := Adjustment{verb: action, amount: 0.01}, Adjustment{verb: action, amount: 100, isPercent: true}
 	switch {
-	case p.decide(s, with).after != d.after:
+	case hasEffect(small) || hasEffect(large):
 		return ""
 	case d.explanation().tag != "":
 		return d.explanation().tag
 	case d.after == empty:
 		return "there is no score"
 	}
-	return "the score is " + with.inPoints(d.after)
+	return "the score is " + p.register.scale.inPoints(d.after)
 }
 
 // takesPlaceOf reports whether an adjustment makes an offered row with an action needless. An add of 0 gives no

@@ -54,14 +54,13 @@ func (r *Register) Plan(grades map[string]Grade, allowed Permissions, now time.T
 	p.History.Known = r.known()
 	p.History.Adjustments, p.Outdated = r.recordAdjustments()
 
-	cells, inForce := map[string]shownCell{}, map[string]sets{}
+	cells := map[string]shownCell{}
 	for _, s := range r.students {
-		inForce[s.Key] = p.resultOf(s).sets()
 		if s.hasRow {
 			cells[s.Key] = r.cellOf(s)
 		}
 	}
-	p.History = p.History.withMaximum(r.scale.Maximum, cells, inForce).withImports(cells).withoutWaitingPages()
+	p.History = p.History.withMaximum(r.scale.Maximum, cells).withImports(cells).withoutWaitingPages()
 	p.rows = maps.Clone(p.History.Rows)
 
 	for _, s := range r.students {
@@ -88,7 +87,7 @@ func (p *Plan) decide(s *Student, r result) decision {
 // Finished returns the history for the next run, once this one has written all its files.
 func (p *Plan) Finished() History {
 	h := p.History
-	h.Finished, h.Pages = h.LastFile.Checksum, p.pages
+	h.Finished, h.Pages, h.IsLost = h.LastFile.Checksum, p.pages, false
 	return h
 }
 

@@ -202,6 +202,10 @@ func (m *term) checkMistakenRun() {
 	for id := 1; id <= siteSize; id++ {
 		mistaken.earned[nameOf(id)] = m.worth
 	}
+	if m.chance("the import comes first") {
+		correct.upload(0)
+		mistaken.upload(0)
+	}
 	mistaken.run(Permissions{})
 	mistaken.earned = correct.earned
 
@@ -262,7 +266,9 @@ func (m *term) checkOffers() {
 	}
 
 	if before := m.site.cell(id); offer.Rows != nil {
-		m.add(termRow{id: id, verb: string(action), amount: 0.5})
+		m.add(map[verb]termRow{
+			add: {id: id, verb: "add", amount: 0.5}, deduct: {id: id, verb: "deduct", amount: 90, unit: "%"},
+		}[action])
 		if m.settle(); m.site.cell(id) == before {
 			m.t.Fatalf("the offered row leaves s%d with %q", id, before)
 		}

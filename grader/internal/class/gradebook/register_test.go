@@ -88,6 +88,8 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"it does without a program":       {"0 - 50 set,50", "50 - 0", "0 80 0"},
 		"it stays without an import":      {"0 80 64 deduct,20%", "0 80 0", "0 80 0"},
 		"a set hides a mistaken run":      {"- 50 60 set,60", "60 100 60 set,60", "60 50 60 set,60", "60 50 50"},
+		"so it does before its import":    {"- 50 60 set,60", "- 100 60 set,60", "60 50 50"},
+		"and in the run that adds it":     {"- 50 50", "50 100 60 set,60", "60 50 50"},
 		"so does a score of 0":            {"- 5 0 deduct,30", "0 25 0 deduct,30", "0 5 5"},
 		"so does a withheld cell":         {first, "80 100 100", "- 80 - withhold,", "- 80 80"},
 		"a person's score comes back":     {"15 5 18 set,18", "18 5 19 set,19", "19 5 15 add,2", "15 90 15"},
@@ -126,6 +128,28 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 			if history = plan.History; string(plan.File) != file(words[2]) {
 				t.Errorf("%s: the run %q gives %q", name, step, plan.File)
 			}
+		}
+	}
+}
+
+// A person has replaced Ann's set. The maximum grows, and the amount is converted only in the run after that.
+func TestConvertedSetIsNoNewOne(t *testing.T) {
+	var history History
+	for _, step := range []struct {
+		maximum             float64
+		cell, actions, want string
+	}{
+		{20, "", "set,12", "12"},
+		{20, "17", "set,12", "17"},
+		{100, "85", "set,12", "85"},
+		{100, "85", "set,60", "85"},
+		{100, "85", "set,61", "61"},
+	} {
+		options := Options{ID: "id", Grade: "lab", Maximum: step.maximum}
+		r := run{history: history, rows: rowsOfAnn(step.actions)}
+		plan := r.fill(t, "id,lab\nann,"+step.cell, options, folders("ann"), nil)
+		if history = plan.History; string(plan.File) != "id,lab\nann,"+step.want {
+			t.Fatalf("%+v gives %q", step, plan.File)
 		}
 	}
 }

@@ -71,25 +71,19 @@ func (v value) times(factor float64, expected value) value {
 	return plain(round(score*factor, decimals))
 }
 
-// withMaximum returns h as it is in a gradebook with the given maximum and cells. inForce has each row's sets.
-// Both maps are keyed by Student.Key.
-func (h History) withMaximum(maximum float64, cells map[string]shownCell, inForce map[string]sets) History {
-	if h.Scale.Maximum == 0 || h.Scale.Maximum == maximum {
+// withMaximum returns h as it is in a gradebook with the given maximum and cells, which are keyed by Student.Key.
+func (h History) withMaximum(maximum float64, cells map[string]shownCell) History {
+	factor := maximum / cmp.Or(h.Scale.Maximum, maximum)
+	if factor == 1 || !h.isRescaled(factor, cells) {
 		return h
 	}
 
-	factor := maximum / h.Scale.Maximum
-	rescale := func(_ string, v value) value { return v }
-	if h.isRescaled(factor, cells) {
-		rescale = func(key string, v value) value { return v.times(factor, cells[key].value) }
-	}
-
+	rescale := func(key string, v value) value { return v.times(factor, cells[key].value) }
 	h.Rows, h.Files = maps.Clone(h.Rows), slices.Clone(h.Files)
 	for key, row := range h.Rows {
-		row.Last, row.Sets = rescale(key, row.Last), row.Sets.rewritten(factor, inForce[key])
+		row.Last = rescale(key, row.Last)
 		h.Rows[key] = row.withEach(func(e *entry) {
 			e.Value, e.Entered = rescale(key, e.Value), rescale(key, e.Entered)
-			e.UsedSets = e.UsedSets.rewritten(factor, inForce[key])
 		})
 	}
 	for i, file := range h.Files {
@@ -122,7 +116,7 @@ func (s sets) rewritten(factor float64, inForce sets) sets {
 	next := slices.Clone(s)
 	for i, old := range s {
 		isSameShare := func(amount float64) bool { return plain(old).times(factor, plain(amount)) == plain(amount) }
-		if j := slices.IndexFunc(inForce, isSameShare); j >= 0 && !slices.Contains(inForce, old) {
+		if j := slices.IndexFunc(inForce, isSameShare); j >= 0 && factor != 1 && !slices.Contains(inForce, old) {
 			next[i] = inForce[j]
 		}
 	}

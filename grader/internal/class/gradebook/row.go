@@ -1,6 +1,9 @@
 package gradebook
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // A shownCell is a student's cell as a download shows it.
 type shownCell struct {
@@ -40,8 +43,9 @@ type rowHistory struct {
 	// Last is the score that Muster last gave the student.
 	Last value `json:"last,omitempty"`
 
-	// Sets has the adjustments that have set the score.
-	Sets sets `json:"sets,omitempty"`
+	// Sets has the adjustments that have set the score, and SetsMaximum is the scale for which they were written.
+	Sets        sets    `json:"sets,omitempty"`
+	SetsMaximum float64 `json:"setsMaximum,omitempty"`
 
 	// IsWithheld is true if a run has withheld the score, and no later one has had a download with new bytes.
 	IsWithheld bool `json:"withheld,omitempty"`
@@ -200,10 +204,16 @@ func (h rowHistory) withUpdated(e entry) rowHistory {
 	return h
 }
 
-// withOnlySets returns h without the sets that are not in force. If one is written again, it is new.
-func (h rowHistory) withOnlySets(inForce sets) rowHistory {
-	h.Sets = h.Sets.among(inForce)
-	return h.withEach(func(e *entry) { e.UsedSets = e.UsedSets.among(inForce) })
+// withOnlySets returns h without the sets that a result lacks. If one is written again, it is new. One that is
+// converted to a new maximum is not.
+func (h rowHistory) withOnlySets(r result) rowHistory {
+	inForce, factor := r.sets(), r.Maximum/cmp.Or(h.SetsMaximum, r.Maximum)
+	if inForce.exceeds(h.Sets) {
+		h.SetsMaximum = r.Maximum
+	}
+
+	h.Sets = h.Sets.rewritten(factor, inForce).among(inForce)
+	return h.withEach(func(e *entry) { e.UsedSets = e.UsedSets.rewritten(factor, inForce).among(inForce) })
 }
 
 // withEach returns h with a change to all its entries, even the covered ones.
@@ -220,7 +230,7 @@ func (h rowHistory) withEach(change func(*entry)) rowHistory {
 // afterLoss returns the history of a row in a folder that has lost its own. Any value may be a person's, and
 // may have come after any of the sets.
 func afterLoss(c shownCell, r result) rowHistory {
-	h := rowHistory{Sets: r.sets()}
+	h := rowHistory{Sets: r.sets(), SetsMaximum: r.Maximum}
 	if c.value != empty {
 		h.Entries = []entry{h.enteredBy(person, c.value)}
 	}

@@ -189,7 +189,7 @@ func (m *term) delete(row termRow) {
 // enterByHand enters a score that none of Muster's is like.
 func (m *term) enterByHand() {
 	m.serial++
-	id, score := m.student(), fmt.Sprint(m.serial%19, ".", 31+m.serial%3*26)
+	id, score := m.student(), fmt.Sprint(m.serial%19, ".", 37+m.serial%2*26)
 	m.site.tick()
 	m.site.enter(id, score)
 	m.byHand[id] = m.site.scores[id]

@@ -109,7 +109,14 @@ func (h History) Complete(points int, file []byte) History {
 		h.Platform = export.Canvas
 	}
 
+	if h.Finished == "" && checksum(file) == h.LastFile.Checksum {
+		h.Finished = h.LastFile.Checksum
+	}
+
 	for key, row := range h.Rows {
+		if row.Sets != nil && row.SetsMaximum == 0 {
+			row.SetsMaximum = h.Scale.Maximum
+		}
 		h.Rows[key] = row.withEach(func(e *entry) {
 			if e.Maximum != 0 || h.Scale.Maximum == 0 {
 				return

@@ -74,3 +74,16 @@ func TestConvertedHistory(t *testing.T) {
 		}
 	}
 }
+
+// The history of Muster 7.0.0 does not say whether its last file was written. The file itself does.
+func TestRepeatedRunAfterAnUpgrade(t *testing.T) {
+	const file = "id,lab\nann,"
+	first := run{}.fill(t, file, named, folders("ann"), points{"ann": 50})
+
+	for want, lastFile := range map[bool][]byte{true: first.File, false: nil} {
+		r := run{history: first.History.Complete(100, lastFile)}
+		if got := r.fill(t, file, named, folders("ann"), points{"ann": 50}).Outcome.IsSameFile; got != want {
+			t.Errorf("with the last file %q, the new one is called the same: %v", lastFile, got)
+		}
+	}
+}
