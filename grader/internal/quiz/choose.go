@@ -18,6 +18,9 @@ type Question struct {
 	// from 1.
 	Values []int
 	Time   int
+
+	// merit is higher for a question that takes more understanding.
+	merit int
 }
 
 // Answer returns the value that the question asks for.
@@ -26,18 +29,10 @@ func (q Question) Answer() int { return q.Values[q.Time-1] }
 // maxSteps is how many lines a person can follow in three minutes, in code that they know.
 const maxSteps = 70
 
-// A candidate is a question that may be asked.
-type candidate struct {
-	Question
-
-	// merit is higher for a question that takes more understanding.
-	merit int
-}
-
 // choose returns the two best questions about some facts, in the order of their lines, or nil if there are no two.
 // Neither has one of the known answers.
 func choose(r *rand.Rand, facts []*fact, known []int) []Question {
-	var all []candidate
+	var all []Question
 	for _, f := range facts {
 		all = append(all, f.questions(known)...)
 	}
@@ -48,7 +43,7 @@ func choose(r *rand.Rand, facts []*fact, known []int) []Question {
 	for i, a := range all {
 		for _, b := range all[:i] {
 			if merit := pairMerit(a, b); a.Answer() != b.Answer() && (best == nil || merit > highest) {
-				best, highest = []Question{a.Question, b.Question}, merit
+				best, highest = []Question{a, b}, merit
 			}
 		}
 	}
@@ -57,7 +52,7 @@ func choose(r *rand.Rand, facts []*fact, known []int) []Question {
 }
 
 // pairMerit returns the merit of two questions together. It is lower if one answer nearly gives the other.
-func pairMerit(a, b candidate) int {
+func pairMerit(a, b Question) int {
 	merit := a.merit + b.merit
 	if a.Variable == b.Variable || a.Time == b.Time {
 		merit -= 2
@@ -70,12 +65,12 @@ func pairMerit(a, b candidate) int {
 
 // questions returns what can be asked about a fact. An answer must change with the sizes in the input. Otherwise it
 // is the same on many sheets, as a constant is, or the third value of a counter.
-func (f *fact) questions(known []int) []candidate {
-	var all []candidate
+func (f *fact) questions(known []int) []Question {
+	var all []Question
 	for i, value := range f.values[:min(len(f.values), len(f.inLarger), len(ordinals))] {
 		if f.steps[i] <= maxSteps && value != f.inLarger[i] && !slices.Contains(known, value) {
-			q := Question{Place: f.place, Variable: f.variable, Values: f.values, Time: i + 1}
-			all = append(all, candidate{Question: q, merit: f.valueMerit(i)})
+			q := Question{Place: f.Place, Variable: f.variable, Values: f.values, Time: i + 1, merit: f.valueMerit(i)}
+			all = append(all, q)
 		}
 	}
 	return all
@@ -89,7 +84,7 @@ func (f *fact) valueMerit(i int) int {
 	const lastEasyToFind = 4
 
 	merit := 0
-	if arithmetic.MatchString(f.code) {
+	if arithmetic.MatchString(f.Code) {
 		merit += 3
 	}
 	if 0 < i && i < lastEasyToFind && f.values[i] != f.values[i-1] {

@@ -11,8 +11,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A definition is code outside of all functions that gives some names their meaning: a class, a global variable, or
-// an import under another name. A sheet needs each one that its code mentions.
+// A definition is code outside of all functions that gives some names their meaning: a class, a global variable or
+// a change to it, or an import or export under another name. A sheet needs each one that its code mentions.
 type definition struct {
 	names []string
 	lines []text.Place
@@ -27,7 +27,7 @@ var word = lazily(namePattern)
 // value says whether a line belongs to a class. A listing has only some members of one, so that a field would look
 // like a global variable, and the arguments of a constructor could not be told apart.
 func (s source) withDefinitions(listed map[text.Place]trace.Line) map[text.Place]bool {
-	shown, isMentioned := map[text.Place]bool{}, map[string]bool{".": true} // A dot imports all names in Go.
+	shown, isMentioned := map[text.Place]bool{}, map[string]bool{}
 	show := func(at text.Place, isInClass bool) {
 		for _, at := range append(s.decorators(at), at) {
 			shown[at] = shown[at] || isInClass
@@ -63,19 +63,27 @@ func (s source) withDefinitions(listed map[text.Place]trace.Line) map[text.Place
 	return shown
 }
 
-// decorators returns the decorators above a line of Python.
+// decorators returns the lines of the decorators above a line of Python.
 func (s source) decorators(at text.Place) []text.Place {
-	var above []text.Place
-	for at.Line--; s.language == submission.Python && at.Line > 0 && strings.HasPrefix(s.line(at), "@"); at.Line-- {
-		above = append(above, at)
+	var lines []text.Place
+	last := at.Line - 1
+	for first := at; s.language == submission.Python && first.Line > max(1, at.Line-maxRows); {
+		first.Line--
+		switch code := s.code(first, last); {
+		case !isBalanced(code):
+		case !strings.HasPrefix(code, "@"):
+			return lines
+		default:
+			lines, last = append(lines, linesFrom(first, last)...), first.Line-1
+		}
 	}
-	return above
+	return lines
 }
 
 func (s source) definitions() []*definition {
 	var all []*definition
 	for _, file := range s.Files.Names() {
-		all = slices.Concat(all, s.classes(file), s.renamingImports(file))
+		all = slices.Concat(all, s.classes(file), s.bindings(file))
 	}
 	for _, at := range slices.SortedFunc(maps.Keys(s.Declared), (&Excerpt{}).compare) {
 		if s.files[at.File] != nil {
@@ -94,31 +102,43 @@ func linesFrom(at text.Place, last int) []text.Place {
 }
 
 var (
-	importStatement = regexp.MustCompile(`(?m)^ *(?:from +\S+ +)?import\b *(?:\([^)]*\)|.*\{[^}]*\}.*|(?:\\\r?\n|.)*)`)
+	// link matches a statement that imports or exports something, in any of the languages.
+	link = regexp.MustCompile(`(?m)^ *(?:(?:from +\S+ +)?import\b *(?:\([^)]*\)|.*\{[^}]*\}.*|(?:\\\r?\n|.)*)|` +
+		`(?:const|let|var) +(?:\{[^}]*\}|\S+) *= *require\(.*|(?:export|module\.exports *=) *\{[^{}()]*\}.*|` +
+		`(?:export +default|(?:module\.)?exports(?:\.\w+)? *=) *[\w$]+;?\s*?$)`)
 
-	// otherName captures the name in "ceil as up", in Go's `m "math"` and in JavaScript's "import up from".
-	otherName = lazily(`\bas\s+(` + namePattern + `)|(` + namePattern + `|\.) +"|` +
-		`import +(` + namePattern + `) *(?:,|from)`)
+	// renames matches a link that gives something another name: "ceil as up", "{ ceil: up }", Go's `m "math"`, or a
+	// whole module under a name of the student's choice.
+	renames = regexp.MustCompile(`\bas\s|: |(?:import|\n)\s+[\w.]+ +"|import +[\w$]+ *(?:,|from)|` +
+		`[\w$] *= *require|default|exports(?:\.\w+)? *= *[\w$]`)
+
+	keywords = strings.Fields("import from as const let var require export exports module default")
+
+	// change matches a statement outside of all functions that may change a variable, as in "OPTIONS.update(".
+	change = regexp.MustCompile(`(?m)^\w+\.\w+\((?:[^()]|\([^()]*\))*\)`)
 )
 
-// renamingImports returns the imports of a file that give something a name of the student's choice.
-func (s source) renamingImports(file string) []*definition {
+// bindings returns the definitions of a file that a recording does not count as declarations.
+func (s source) bindings(file string) []*definition {
 	code := strings.Join(s.files[file], "\n")
+	isKeyword := func(name string) bool { return slices.Contains(keywords, name) }
 
 	var all []*definition
-	at, counted := text.Place{File: file, Line: 1}, 0
-	for _, span := range importStatement.FindAllStringIndex(code, -1) {
-		statement := code[span[0]:span[1]]
-		at.Line, counted = at.Line+strings.Count(code[counted:span[0]], "\n"), span[0]
+	for _, pattern := range []*regexp.Regexp{link, change} {
+		at, counted := text.Place{File: file, Line: 1}, 0
+		for _, span := range pattern.FindAllStringIndex(code, -1) {
+			statement := code[span[0]:span[1]]
+			at.Line, counted = at.Line+strings.Count(code[counted:span[0]], "\n"), span[0]
 
-		d := &definition{lines: linesFrom(at, at.Line+strings.Count(statement, "\n"))}
-		for _, m := range otherName().FindAllStringSubmatch(statement, -1) {
-			if name := m[1] + m[2] + m[3]; name != "import" && name != "from" {
-				d.names = append(d.names, name)
+			names := slices.DeleteFunc(word().FindAllString(statement, -1), isKeyword)
+			if pattern == change {
+				names = names[:min(1, len(names))]
 			}
-		}
-		if !s.isInFunction(at) {
-			all = append(all, d)
+			isTestCall := s.language.CallsFunction([]byte(statement))
+			if !s.isInFunction(at) && !isTestCall && (pattern == change || renames.MatchString(statement)) {
+				lines := linesFrom(at, at.Line+strings.Count(statement, "\n"))
+				all = append(all, &definition{names: names, lines: lines})
+			}
 		}
 	}
 	return all

@@ -176,7 +176,7 @@ func (x *examiner) study(ctx context.Context, input group.Request, known []int) 
 
 			histories := s.follow(s.Calls[callsPerProcess])
 			for _, f := range facts {
-				f.inLarger = histories[f.place].valuesOf(f.variable)
+				f.inLarger = histories[f.Place].valuesOf(f.variable)
 			}
 		}
 
@@ -185,7 +185,7 @@ func (x *examiner) study(ctx context.Context, input group.Request, known []int) 
 				return nil, nil, errNotInSight
 			}
 			histories := s.follow(call)
-			facts = slices.DeleteFunc(facts, func(f *fact) bool { return !f.observe(histories[f.place]) })
+			facts = slices.DeleteFunc(facts, func(f *fact) bool { return !f.observe(histories[f.Place]) })
 		}
 		if choose(newRandom(0), facts, known) == nil {
 			return nil, nil, errNoQuestion

@@ -60,7 +60,7 @@ func checkFacts(t *testing.T, file, code string) {
 	got := map[int]string{}
 	for _, f := range facts {
 		stated := f.variable + " " + strings.Trim(fmt.Sprint(f.values), "[]")
-		got[f.place.Line] = strings.TrimPrefix(got[f.place.Line]+"; "+stated, "; ")
+		got[f.Place.Line] = strings.TrimPrefix(got[f.Place.Line]+"; "+stated, "; ")
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("the facts, by line (-want +got):\n%s", diff)
@@ -70,7 +70,12 @@ func checkFacts(t *testing.T, file, code string) {
 // findingFor examines an assignor.
 func findingFor(t *testing.T, file, code string) Finding {
 	t.Helper()
-	s, err := submission.Read(gradertest.Tree{file: code}.Write(t, t.TempDir()))
+	return findingIn(t, gradertest.Tree{file: code})
+}
+
+func findingIn(t *testing.T, files gradertest.Tree) Finding {
+	t.Helper()
+	s, err := submission.Read(files.Write(t, t.TempDir()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,17 +88,19 @@ func findingFor(t *testing.T, file, code string) Finding {
 }
 
 // checkShownLines checks that a sheet has each line with the word NEEDED, and none with UNUSED.
-func checkShownLines(t *testing.T, file, code string) {
+func checkShownLines(t *testing.T, files gradertest.Tree) {
 	t.Helper()
-	f := findingFor(t, file, code)
+	f := findingIn(t, files)
 	if f.Excerpt == nil {
-		t.Fatalf("%s\n%s", f.Reason, code)
+		t.Fatalf("%s\n%s", f.Reason, files)
 	}
 
-	for i, line := range strings.Split(code, "\n") {
-		isShown := slices.ContainsFunc(f.Excerpt.Lines, func(l Line) bool { return l.Line == i+1 })
-		if strings.Contains(line, "NEEDED") && !isShown || strings.Contains(line, "UNUSED") && isShown {
-			t.Errorf("line %d is shown: %v\n%s", i+1, isShown, code)
+	for file, code := range files {
+		for i, line := range strings.Split(code, "\n") {
+			isShown := slices.ContainsFunc(f.Excerpt.Lines, func(l Line) bool { return l.File == file && l.Line == i+1 })
+			if strings.Contains(line, "NEEDED") && !isShown || strings.Contains(line, "UNUSED") && isShown {
+				t.Errorf("line %d is shown: %v\n%s", i+1, isShown, code)
+			}
 		}
 	}
 }
@@ -147,17 +154,17 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 
 func TestSheetHasAnImportUnderAnotherName(t *testing.T) {
 	t.Parallel()
-	checkShownLines(t, "assign.go", `package main
+	checkShownLines(t, gradertest.Tree{"assign.go": `package main
 
 import m "math" // NEEDED
 import "fmt"    // UNUSED
-`+goTypes+`
+` + goTypes + `
 func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 	n := int32(m.Ceil(float64(topics[0].Partitions) / 2))
 	k := n * 7
 	return Assignment{fmt.Sprint(n): {"b": {k}}}, nil
 }
-`)
+`})
 }
 
 func TestNoQuestionsIfAMapDecidesWhatRuns(t *testing.T) {

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// A fact is what a statement has done in all calls so far: it has given a variable these values.
+// A fact is what a line has done in all calls so far: it has given a variable these values.
 type fact struct {
-	statement
+	Line
 	variable string
 
 	// values has the variable's value after each run. inLarger has those for a larger input.
@@ -25,10 +25,9 @@ const maxVariable = 30
 func (s source) emptyFacts(e *Excerpt) []*fact {
 	var facts []*fact
 	for _, line := range e.Lines {
-		st := s.statementAt(line.Place)
-		for _, variable := range st.variables {
+		for _, variable := range s.variablesAt(line.Place) {
 			if len(variable) <= maxVariable {
-				facts = append(facts, &fact{statement: st, variable: variable})
+				facts = append(facts, &fact{Line: line, variable: variable})
 			}
 		}
 	}

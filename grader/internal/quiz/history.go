@@ -64,6 +64,8 @@ type frame struct {
 //
 // Events do not say who has called a function, so follow rebuilds the call stack from the order of their lines.
 func (s source) follow(call trace.Call) map[text.Place]*history {
+	const untilSkimmed = 6 // A reader follows a line so many times.
+
 	histories, steps := map[text.Place]*history{}, 0
 
 	var stack []frame
@@ -87,7 +89,7 @@ func (s source) follow(call trace.Call) map[text.Place]*history {
 		// A reader takes in a loop on one line at a glance, and any other once it has run a few times.
 		if top.isInSight && e.Place != previous {
 			previous = e.Place
-			if h.visits++; h.visits <= len(ordinals) {
+			if h.visits++; h.visits <= untilSkimmed {
 				steps++
 			}
 		}

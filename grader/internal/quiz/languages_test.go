@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/gradertest"
 )
 
 func TestFactsInPython(t *testing.T) {
@@ -171,12 +173,29 @@ func TestSheetHasWhatItsAnswersNeed(t *testing.T) {
 			"assign.py", "from dataclasses import dataclass\nN = 3  # NEEDED\n@dataclass(order=True)  # NEEDED\n" +
 				"class Box:\n    size: int = N\n", python, "%s + Box().size",
 		},
+		{
+			"assign.py", "from dataclasses import dataclass\n@dataclass(  # NEEDED\n    order=True,  # NEEDED\n)\n" +
+				"class Box:\n    size: int = 3\n", python, "%s + Box().size",
+		},
+		{"assign.py", "D = {'n': 1}\nD.update(n=4)  # NEEDED\n", python, "%s + D['n']"},
 		{"assign.js", "const { floor: up } = Math; // NEEDED\n", javaScript, "up(%s / 2)"},
 		{"assign.js", "import { basename as f } from 'node:path'; // NEEDED\n", javaScript, "%s + f('a/bc').length"},
 	} {
 		value := fmt.Sprintf(test.value, "topics[0].partitions")
 		code := test.head + fmt.Sprintf(test.function, value)
-		checkShownLines(t, test.file, code)
+		checkShownLines(t, gradertest.Tree{test.file: code})
+	}
+
+	const call = "function assignRange(topics, members) {\n  const a = f(topics[0].partitions);\n  const b = a * 7;\n" +
+		"  return {};\n}\nmodule.exports = { assignRange }; // UNUSED\n"
+	for imports, exports := range map[string]string{
+		"const { half: f } = require('./util'); // NEEDED": "module.exports = { half }; // UNUSED",
+		"const { f } = require('./util'); // UNUSED":       "module.exports = { f: half }; // NEEDED",
+		"const { f } = require('./util.js');":              "exports.f = half; // NEEDED",
+		"const f = require('./util'); // NEEDED":           "module.exports = half;",
+	} {
+		util := "function half(n) {\n  return n >> 1;\n}\n" + exports + "\n"
+		checkShownLines(t, gradertest.Tree{"assign.js": imports + "\n" + call, "util.js": util})
 	}
 }
 

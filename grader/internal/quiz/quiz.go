@@ -25,7 +25,7 @@ import (
 	"strings"
 )
 
-// A Quiz is one sitting.
+// A Quiz has the sheets of one sitting.
 type Quiz struct {
 	Syllabus Syllabus
 
@@ -76,8 +76,8 @@ func (q *Quiz) seeds(s Student, use string) []uint64 {
 	return seeds
 }
 
-// Code tells the sitting from all others. Unlike the code of a sheet, it does not change with the students' work.
-func (q *Quiz) Code() string { return strings.ToUpper(checksum("sitting", q.Seed, q.Only)[:4]) }
+// Code tells a student's sittings apart. Unlike the code of a sheet, it does not change with the students' work.
+func (q *Quiz) Code() string { return strings.ToUpper(checksum("sitting", q.Seed, q.Only != "")[:4]) }
 
 // Title returns the words for the sitting, such as "sitting 3F9A, of the class".
 func (q *Quiz) Title() string {

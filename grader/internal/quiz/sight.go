@@ -38,7 +38,7 @@ func (s source) isOutOfSight(at text.Place, isInClass bool) bool {
 
 	// A test call may have changed a global variable. Or it is set in a branch or a loop, of which a listing has only
 	// the assignments.
-	isAssignment := s.Declarations[at] > 0 || importStatement.MatchString(s.line(at))
+	isAssignment := s.Declarations[at] > 0 || link.MatchString(s.line(at))
 	return s.RanAtLoad || !isInClass && isAssignment && s.indent(at) > 0
 }
 

@@ -7,15 +7,6 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A statement is a simple assignment that is alone on its line.
-type statement struct {
-	place text.Place
-	code  string
-
-	// variables has the names that it assigns to, such as "start" or "r.offset".
-	variables []string
-}
-
 const variablePattern = namePattern + `(?:\.` + namePattern + `)*`
 
 var (
@@ -31,24 +22,24 @@ var (
 		`\s*(?:[-+*/%:|&^<>]*=[^=]|(?:\+\+|--);?$)`)
 )
 
-// statementAt returns the statement on a line. It has no variables unless it is a simple assignment, and alone.
-func (s source) statementAt(at text.Place) statement {
+// variablesAt returns the names that a line assigns to, such as "start" or "r.offset". It returns nil unless the line
+// has a simple assignment, and nothing else.
+func (s source) variablesAt(at text.Place) []string {
 	if _, beginsFunction := s.Functions[at]; beginsFunction || s.Statements[at] != at.Line {
-		return statement{}
+		return nil
 	}
 	for first, last := range s.Statements {
 		if first.File == at.File && first.Line < at.Line && last == at.Line {
-			return statement{}
+			return nil
 		}
 	}
 
-	st := statement{place: at, code: s.line(at)}
-	m := assignment().FindStringSubmatch(st.code)
-	if m == nil || compound.MatchString(st.code) || !isBalanced(st.code) {
-		return statement{}
+	code := s.line(at)
+	m := assignment().FindStringSubmatch(code)
+	if m == nil || compound.MatchString(code) || !isBalanced(code) {
+		return nil
 	}
-	st.variables = strings.Fields(strings.ReplaceAll(m[1], ",", " "))
-	return st
+	return strings.Fields(strings.ReplaceAll(m[1], ",", " "))
 }
 
 // isBalanced reports whether code closes the brackets that it opens, and no others.

@@ -10,7 +10,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-func TestStatementAt(t *testing.T) {
+func TestVariablesAt(t *testing.T) {
 	const notSimple = ""
 	for language, lines := range map[submission.Language]map[string]string{
 		submission.Python: {
@@ -64,7 +64,7 @@ func TestStatementAt(t *testing.T) {
 				Files: submission.Files{"a": []byte("\t" + code)}, Statements: map[text.Place]int{at: 1},
 			}, language)
 
-			if got := strings.Join(s.statementAt(at).variables, " "); got != want {
+			if got := strings.Join(s.variablesAt(at), " "); got != want {
 				t.Errorf("%v: %q gives %q, want %q", language, code, got, want)
 			}
 		}
