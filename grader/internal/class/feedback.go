@@ -30,7 +30,7 @@ func (p *Plan) saveFeedback(class *summary.Class) error {
 	return save(p.run, summary.FeedbackFile, func(w io.Writer, entries []summary.Entry) error {
 		archive := zip.NewWriter(w)
 		for _, u := range entries {
-			if standing := p.scores.StandingOf(u.Name); standing.HasWithheld || standing.HasLeft {
+			if u.HasWithheld || u.HasLeft {
 				continue
 			}
 

@@ -69,7 +69,7 @@ func (s Store) parseHistory(content []byte) (history, error) {
 		}
 	}
 
-	h.Gradebook = h.Gradebook.Complete(s.earlier.Points.total(), file)
+	h.Gradebook = h.Gradebook.Upgraded(s.earlier.Points.total(), file)
 	hasHadHistory := s.earlier.Format == format || s.Flags().Gradebook().Maximum != 0
 	if content == nil && s.earlier.Shard == Whole && hasHadHistory {
 		h.Gradebook.IsLost = true

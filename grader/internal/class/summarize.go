@@ -45,18 +45,12 @@ func (p *Plan) summarize() (*summary.Class, error) {
 }
 
 func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
-	standing := p.scores.StandingOf(u.Name)
 	entry := summary.Entry{
 		Upload:      u,
-		Cell:        standing.Cell,
-		Label:       p.run.register.NameOf(u.Name),
-		CellsDiffer: standing.CellsDiffer,
-		Tags:        standing.Tags,
-		HasLeft:     standing.HasLeft,
-		Steps:       standing.Steps,
+		Standing:    p.scores.StandingOf(u.Name),
+		ShownName:   p.run.register.NameOf(u.Name),
 		IsSet:       p.run.register.IsSet(u.Name),
 		Adjustments: p.scores.AdjustmentsOf(u.Name),
-		IsWithheld:  standing.IsWithheld,
 		GraderError: text.FirstLine(r.GraderError),
 	}
 	if p.run.Manifest.Shard == Whole { // The folder of a shard takes no adjustments.

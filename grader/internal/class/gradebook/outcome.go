@@ -90,6 +90,9 @@ type accountant struct {
 	*Plan
 	Outcome
 
+	// own has the list of each reason that has one of its own.
+	own map[reason][]Remark
+
 	// These are the parts of Kept, in their order.
 	outdated      []Remark // The program earns neither what is in the cell nor what Muster last wrote.
 	differing     []Remark // The program does not earn what is in the cell.
@@ -100,7 +103,7 @@ type accountant struct {
 // account returns the Outcome of the decisions, without what it says about the file.
 func (p *Plan) account() *Outcome {
 	b := p.register.Book
-	a := &accountant{Plan: p, Outcome: Outcome{
+	a := &accountant{Plan: p, own: map[reason][]Remark{}, Outcome: Outcome{
 		Column:  text.EscapeLine(b.header[b.grade]),
 		Maximum: b.scale.Maximum,
 		Prefix:  text.EscapeLine(b.prefix),
@@ -115,6 +118,9 @@ func (p *Plan) account() *Outcome {
 		}
 	}
 
+	a.Raised, a.Lowered, a.Converted = a.own[raised], a.own[lowered], a.own[converted]
+	a.Replaced, a.Restored, a.Waived = a.own[replaced], a.own[restored], a.own[waived]
+	a.Retried, a.Skipped, a.Orphaned = a.own[retried], a.own[skipped], a.own[orphaned]
 	a.Kept = slices.Concat(a.outdated, a.differing, a.others, a.withoutUpload)
 	a.KeptWithUpload = len(a.Kept) - len(a.withoutUpload)
 	return &a.Outcome
@@ -131,14 +137,10 @@ func (a *accountant) enter(s *Student, d decision) {
 		a.Filled++
 	}
 
-	listOf := d.explanation().list
-	if listOf == nil {
-		return
-	}
-	switch list := listOf(&a.Outcome); {
-	case list != &a.Kept:
-		*list = append(*list, a.aboutCell(s, d))
-	case !d.isKept():
+	switch list := d.explanation().list; {
+	case list == ownList:
+		a.own[d.reason] = append(a.own[d.reason], a.aboutCell(s, d))
+	case list == keptList && !d.isKept():
 		a.keep(s, d)
 	}
 }
@@ -151,11 +153,11 @@ func (a *accountant) aboutCell(s *Student, d decision) Remark {
 	case d.action == write && d.isMusters:
 		return s.remark(change)
 	case d.action == write:
-		return s.remark(change + " (" + a.explain(s, d) + ")")
+		return s.remark(change + " (" + a.whatIsDue(s, d) + ")")
 	case d.isMusters:
 		return s.remark("stays " + scale.format(d.after))
 	}
-	return s.alert(a.cellWith(d, a.explain(s, d)))
+	return s.alert(a.cellWith(d, a.whatIsDue(s, d)))
 }
 
 // aboutKept returns the remark on a cell that rests on an earlier score. why says what the program earns now.
@@ -191,7 +193,7 @@ func (a *accountant) keep(s *Student, d decision) {
 		return
 	}
 
-	why := a.explain(s, d)
+	why := a.whatIsDue(s, d)
 	var list *[]Remark
 	switch last := d.history.Last; {
 	case !a.hasUpload(s) && s.adjustments == nil:
@@ -213,7 +215,7 @@ func (a *accountant) keep(s *Student, d decision) {
 }
 
 func (a *accountant) leaveEmpty(s *Student, d decision) {
-	remark := s.alert(a.explain(s, d))
+	remark := s.alert(a.whatIsDue(s, d))
 	a.LeftOut = append(a.LeftOut, remark)
 	if a.hasUpload(s) || a.resultOf(s).has(withhold) {
 		return
@@ -235,8 +237,8 @@ func (a *accountant) hasUpload(s *Student) bool {
 	return s.Upload != "" || a.register.Book.claims[s.row] != nil
 }
 
-// explain says which score is due to a student, or why none is.
-func (a *accountant) explain(s *Student, d decision) string {
+// whatIsDue says which score is due to a student, or why none is.
+func (a *accountant) whatIsDue(s *Student, d decision) string {
 	b, r := a.register.Book, a.resultOf(s)
 	switch {
 	case r.has(withhold):

@@ -33,8 +33,8 @@ const (
 
 // An explanation is all that the instructor and the student read about a reason.
 type explanation struct {
-	// list returns the list in which the instructor finds the student. It is nil if there is none.
-	list func(*Outcome) *[]Remark
+	// list says where in an Outcome the instructor finds the student.
+	list list
 
 	// cause, if it is not "", begins the remark in that list.
 	cause string
@@ -46,6 +46,14 @@ type explanation struct {
 	sentence string
 }
 
+type list int
+
+const (
+	unlisted list = iota
+	ownList       // The reason has a list of its own, such as Outcome.Raised.
+	keptList
+)
+
 const (
 	byInstructor = "Your instructor has set or kept it."
 	byPlatform   = "It was there before your work was graded."
@@ -54,37 +62,26 @@ const (
 
 var explanations = map[reason]explanation{
 	filled:    {sentence: byInstructor},
-	raised:    {list: inRaised, sentence: byInstructor},
-	lowered:   {list: inLowered, sentence: byInstructor},
-	converted: {list: inConverted, sentence: byInstructor},
-	replaced:  {list: inReplaced, sentence: byInstructor},
-	restored:  {list: inRestored, tag: "restored", sentence: byInstructor},
-	retried:   {list: inRetried, sentence: byInstructor},
-	waived:    {list: inWaived, sentence: byInstructor},
+	raised:    {list: ownList, sentence: byInstructor},
+	lowered:   {list: ownList, sentence: byInstructor},
+	converted: {list: ownList, sentence: byInstructor},
+	replaced:  {list: ownList, sentence: byInstructor},
+	restored:  {list: ownList, tag: "restored", sentence: byInstructor},
+	retried:   {list: ownList, sentence: byInstructor},
+	waived:    {list: ownList, sentence: byInstructor},
 
 	current:   {sentence: byInstructor},
-	noScore:   {list: inKept, sentence: byInstructor},
-	entered:   {list: inKept, tag: "entered in the platform", sentence: byInstructor},
-	cleared:   {list: inKept, cause: "it was cleared", tag: "cleared"},
-	defaulted: {list: inKept, tag: "the platform's 0 stays", sentence: byPlatform},
-	skipped:   {list: inSkipped, tag: "cleared, set back or skipped", sentence: notUpdated},
-	orphaned:  {list: inOrphaned, tag: "no score to go back to", sentence: notUpdated},
-	locked:    {list: inKept, cause: "Moodle has locked it", tag: "locked", sentence: byInstructor},
-	excused:   {list: inKept, tag: "excused"},
-	withheld:  {list: inKept, tag: "withheld"},
+	noScore:   {list: keptList, sentence: byInstructor},
+	entered:   {list: keptList, tag: "entered in the platform", sentence: byInstructor},
+	cleared:   {list: keptList, cause: "it was cleared", tag: "cleared"},
+	defaulted: {list: keptList, tag: "the platform's 0 stays", sentence: byPlatform},
+	skipped:   {list: ownList, tag: "cleared, set back or skipped", sentence: notUpdated},
+	orphaned:  {list: ownList, tag: "no score to go back to", sentence: notUpdated},
+	locked:    {list: keptList, cause: "Moodle has locked it", tag: "locked", sentence: byInstructor},
+	excused:   {list: keptList, tag: "excused"},
+	withheld:  {list: keptList, tag: "withheld"},
 	unmatched: {tag: "not in the gradebook"},
 	departed:  {tag: "has left"},
 }
-
-func inRaised(o *Outcome) *[]Remark    { return &o.Raised }
-func inLowered(o *Outcome) *[]Remark   { return &o.Lowered }
-func inConverted(o *Outcome) *[]Remark { return &o.Converted }
-func inReplaced(o *Outcome) *[]Remark  { return &o.Replaced }
-func inRestored(o *Outcome) *[]Remark  { return &o.Restored }
-func inRetried(o *Outcome) *[]Remark   { return &o.Retried }
-func inWaived(o *Outcome) *[]Remark    { return &o.Waived }
-func inSkipped(o *Outcome) *[]Remark   { return &o.Skipped }
-func inOrphaned(o *Outcome) *[]Remark  { return &o.Orphaned }
-func inKept(o *Outcome) *[]Remark      { return &o.Kept }
 
 func (d decision) explanation() explanation { return explanations[d.reason] }

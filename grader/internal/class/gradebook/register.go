@@ -19,15 +19,15 @@ type Class struct {
 	// Before has the checksum that each upload had in the last run, keyed by its name.
 	Before map[string]string
 
-	// Book is the gradebook of this run, or nil. Without one, the rows are those of the History, and
-	// Register.Plan needs a History without any.
+	// Book is the gradebook of this run, or nil. Without one, the rows are those of the History, which an
+	// appeal and a quiz need.
 	Book    *Book
 	History History
 
 	// Points is what the course is worth. It is the scale of the scores if there is no gradebook.
 	Points int
 
-	// Layout is that of the file of adjustments. Only Plan.OfferFor needs it.
+	// Layout is that of the file of adjustments. Only Plan.OffersFor needs it.
 	Layout Layout
 }
 

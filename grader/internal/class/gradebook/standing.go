@@ -10,30 +10,31 @@ import (
 type Standing struct {
 	// Cell is their score in the filled gradebook. Without a gradebook, it is their adjusted score. It is
 	// "" if they have none, or if their scores differ.
-	Cell string
+	Cell string `json:"cell,omitempty"`
 
 	// CellsDiffer is true if their scores differ.
-	CellsDiffer bool
+	CellsDiffer bool `json:"-"`
 
 	// Tags say in a few words why their cells do not simply get Muster's score.
-	Tags []string
+	Tags []string `json:"-"`
 
 	// Words is a sentence for them, with the score that their platform will show. It is "" if the points of
 	// the tests say all.
-	Words string
+	Words string `json:"-"`
 
 	// DiffersFromTests is true if Words has another score or scale than the tests.
-	DiffersFromTests bool
+	DiffersFromTests bool `json:"-"`
 
 	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
-	Steps []string
+	Steps []string `json:"adjustments,omitempty"`
 
 	// IsWithheld is true if all their scores are withheld, and HasWithheld if their page is. Words then has no
 	// score, and is all that they may read.
-	IsWithheld, HasWithheld bool
+	IsWithheld  bool `json:"withheld,omitempty"`
+	HasWithheld bool `json:"-"`
 
 	// HasLeft is true if the gradebook no longer has their rows.
-	HasLeft bool
+	HasLeft bool `json:"left,omitempty"`
 }
 
 // StandingOf returns the standing of the students of an upload.

@@ -263,6 +263,7 @@ func (m *term) plan(file savedFile, allowed Permissions, late int) *Plan {
 	class, options := m.site.class()
 	c := Class{Uploads: class.Uploads, Absent: map[string]bool{}, Points: m.worth, Layout: newLayout}
 	m.check(json.Unmarshal(m.history, &c.History))
+	c.History = c.History.Upgraded(m.worth, nil)
 
 	var earlier Earlier
 	if late != 0 {

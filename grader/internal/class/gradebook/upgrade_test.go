@@ -81,7 +81,7 @@ func TestRepeatedRunAfterAnUpgrade(t *testing.T) {
 	first := run{}.fill(t, file, named, folders("ann"), points{"ann": 50})
 
 	for want, lastFile := range map[bool][]byte{true: first.File, false: nil} {
-		r := run{history: first.History.Complete(100, lastFile)}
+		r := run{history: first.History.Upgraded(100, lastFile)}
 		if got := r.fill(t, file, named, folders("ann"), points{"ann": 50}).Outcome.IsSameFile; got != want {
 			t.Errorf("with the last file %q, the new one is called the same: %v", lastFile, got)
 		}

@@ -37,7 +37,7 @@ type concern struct {
 func (c *concern) add(e Entry, detail string) { c.Who = append(c.Who, e.remark(detail)) }
 
 func (e Entry) remark(detail string) gradebook.Remark {
-	return gradebook.Remark{Name: e.Label, Detail: detail, Upload: e.Name, Adjustments: e.Adjustments}
+	return gradebook.Remark{Name: e.ShownName, Detail: detail, Upload: e.Name, Adjustments: e.Adjustments}
 }
 
 // Concerns returns the concerns that apply to at least one student or file. Those that put many scores

@@ -24,7 +24,7 @@ type loss struct {
 	// IsNamed is true if the programs are known to make the same mistake.
 	IsNamed bool
 
-	// Problem is that of the program to show, and Author is the label of its submission.
+	// Problem is that of the program to show, and Author is the shown name of its submission.
 	Problem explain.Problem
 	Author  string
 
@@ -88,13 +88,13 @@ func lossFor(level report.Level, r *report.Report) loss {
 
 // addLoss puts the submission that is being added into its group. The group shows its first program that has
 // a listing.
-func (c *Class) addLoss(label string, level report.Level, r *report.Report) {
+func (c *Class) addLoss(name string, level report.Level, r *report.Report) {
 	l := findOrAdd(&c.losses, lossFor(level, r))
 	l.members = append(l.members, len(c.Submissions))
 
 	p, _ := firstProblem(r, level)
 	if l.Author == "" || hasListing(p) && !hasListing(l.Problem) {
-		l.Problem, l.Author = p, label
+		l.Problem, l.Author = p, name
 	}
 }
 

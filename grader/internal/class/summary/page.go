@@ -53,7 +53,7 @@ func WriteHTML(w io.Writer, c *Class) error {
 
 	aboutClass := template.FuncMap{
 		"hasGradebook": func() bool { return c.Gradebook != nil },
-		"labelOf":      c.labelOf,
+		"shownName":    c.shownName,
 		"scale":        c.scale,
 	}
 	templates, err := template.New("").Funcs(pageFunctions).Funcs(aboutClass).ParseFS(pageFiles, "*")

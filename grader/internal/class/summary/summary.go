@@ -75,8 +75,8 @@ type Class struct {
 	// Feedback is nil if the platform does not accept a FeedbackFile.
 	Feedback *Feedback `json:"feedback,omitempty"`
 
-	// labels maps the name of each submission to its Label.
-	labels map[string]string
+	// shownNames maps the name of each submission to its ShownName.
+	shownNames map[string]string
 
 	hidden hiddenRules
 	losses []loss
@@ -103,17 +103,10 @@ type Feedback struct {
 // Entry is one submission of a class.
 type Entry struct {
 	export.Upload
+	gradebook.Standing
 
-	// Label is the name that the student or the team has on all pages. By default, it is Name.
-	Label string `json:"-"`
-
-	// These fields are from the gradebook.Standing of the students.
-	Cell        string   `json:"cell,omitempty"`
-	CellsDiffer bool     `json:"-"`
-	Tags        []string `json:"-"`
-	Steps       []string `json:"adjustments,omitempty"`
-	IsWithheld  bool     `json:"withheld,omitempty"`
-	HasLeft     bool     `json:"left,omitempty"`
+	// ShownName is the name that the student or the team has on all pages. By default, it is Name.
+	ShownName string `json:"-"`
 
 	// IsSet is the result of gradebook.Register.IsSet.
 	IsSet bool `json:"set,omitempty"`
@@ -203,15 +196,15 @@ func New() *Class {
 		Mistakes:    []Card{},
 		Levels:      []LevelCount{},
 		Same:        [][]string{},
-		labels:      map[string]string{},
+		shownNames:  map[string]string{},
 	}
 }
 
 // Add adds a submission. It keeps only a few fields of the report, so that a large class fits into
 // memory.
 func (c *Class) Add(e Entry, r *report.Report) {
-	e.Label = cmp.Or(e.Label, e.Name)
-	c.labels[e.Name] = e.Label
+	e.ShownName = cmp.Or(e.ShownName, e.Name)
+	c.shownNames[e.Name] = e.ShownName
 	e.Work, e.Folder = r.Work, r.Folder
 	e.Verdict = r.Verdict
 	switch {
@@ -242,7 +235,7 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	for i, level := range emptyLevels(r) {
 		e.EmptyLevels = append(e.EmptyLevels, level.Title)
 		if i == 0 && !e.HasLeft {
-			c.addLoss(e.Label, level, r)
+			c.addLoss(e.ShownName, level, r)
 		}
 	}
 	e.Started = r.InWrittenCode() != nil
@@ -263,7 +256,7 @@ func (c *Class) present() []Entry {
 	return slices.DeleteFunc(slices.Clone(c.Submissions), func(e Entry) bool { return e.HasLeft })
 }
 
-func (c *Class) labelOf(name string) string { return c.labels[name] }
+func (c *Class) shownName(name string) string { return c.shownNames[name] }
 
 // whyBroken says why a program does not build or start. It begins with the program's own first error.
 func whyBroken(r *report.Report) string {

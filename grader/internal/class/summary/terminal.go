@@ -190,11 +190,11 @@ func (s *screen) copies(c *Class) {
 	}
 
 	s.table("Possible copies:", len(groups), func(i int) (any, string) {
-		var labels []string
+		var shownNames []string
 		for _, name := range groups[i] {
-			labels = append(labels, c.labelOf(name))
+			shownNames = append(shownNames, c.shownName(name))
 		}
-		names := text.Truncate(strings.Join(labels, ", "), text.Columns)
+		names := text.Truncate(strings.Join(shownNames, ", "), text.Columns)
 		if i == 0 && c.SameAsSolution != nil {
 			names += " (the course's own solution)"
 		}
