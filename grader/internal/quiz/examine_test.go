@@ -97,7 +97,8 @@ func checkShownLines(t *testing.T, files gradertest.Tree) {
 
 	for file, code := range files {
 		for i, line := range strings.Split(code, "\n") {
-			isShown := slices.ContainsFunc(f.Excerpt.Lines, func(l Line) bool { return l.File == file && l.Line == i+1 })
+			isLine := func(l Line) bool { return l.File == file && l.Line == i+1 }
+			isShown := slices.ContainsFunc(f.Excerpt.Lines, isLine)
 			if strings.Contains(line, "NEEDED") && !isShown || strings.Contains(line, "UNUSED") && isShown {
 				t.Errorf("line %d is shown: %v\n%s", i+1, isShown, code)
 			}

@@ -164,7 +164,10 @@ func TestOfferSaysWhomItLeavesOut(t *testing.T) {
 		{row: ",20,Yes", toAdd: "there is no score", toDeduct: "there is no score"},
 		{row: ",20,Yes", earned: points{"Ann": 0}, toDeduct: "the score is 0 of 20 points"},
 		{row: ",20,Yes", earned: points{"Ann": 100}, toAdd: "the score is 20 of 20 points"},
-		{row: ",20,Yes", earned: points{"Ann": 100}, rows: "Ann,add,2,\n", toAdd: "line 2 of adjustments.csv has add 2"},
+		{
+			row: ",20,Yes", earned: points{"Ann": 100}, rows: "Ann,add,2,\n",
+			toAdd: "line 2 of adjustments.csv has add 2",
+		},
 	} {
 		file := headings + "Participant 1,Ann,," + test.row + ",-,-\n"
 		plan := run{rows: test.rows}.fill(t, file, Options{}, class, test.earned)
