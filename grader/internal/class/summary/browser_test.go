@@ -117,7 +117,7 @@ func realClass() *Class {
 	threeMistakes := graded(40, numericOrder,
 		explain.Problem{Title: "You divide all topics together instead of one by one"},
 		explain.Problem{Title: "Some members are missing from your answer"})
-	c.Add(Entry{Upload: of(longName)}, threeMistakes)
+	c.Add(Entry{Upload: of(longName), Tags: []string{"not in the gradebook"}}, threeMistakes)
 
 	broken := graded(0)
 	broken.Verdict, broken.Next = report.Broken, "Your program does not compile."

@@ -194,7 +194,7 @@ func (s *screen) copies(c *Class) {
 		for _, name := range groups[i] {
 			shownNames = append(shownNames, c.shownName(name))
 		}
-		names := text.Truncate(strings.Join(shownNames, ", "), text.Columns)
+		names := text.Truncate(strings.Join(shownNames, ", "), 2*text.Columns)
 		if i == 0 && c.SameAsSolution != nil {
 			names += " (the course's own solution)"
 		}
