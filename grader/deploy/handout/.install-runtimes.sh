@@ -22,7 +22,7 @@ trap 'rm -rf "$work"; [ ! -d "$folder" ] || touch "$mark"' EXIT
 
 if ! command -v micromamba >/dev/null; then
 	case $(uname -m) in
-	aarch64) system=linux-aarch64 sum=5a909b760bb2332420c26e276bdb2a4d4905aee4f6ede39d34f244acc86c1b95 ;;
+	aarch64) system=linux-aarch64 sum=9f93b974adcb4d166996af969b6cd371287d1a3e52733704727884d9b74cb7a7 ;;
 	*) system=linux-64 sum=366cd9cd8be14df1ab8ed50352a82111082a36686b2d389fdb79a92c3fafb3e3 ;;
 	esac
 	curl -fsSL --retry 3 -o "$work/micromamba" \
