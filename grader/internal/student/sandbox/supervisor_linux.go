@@ -96,10 +96,15 @@ func (s settings) watch(ended chan bool, terminated chan os.Signal) Excess {
 		}
 
 		pids := descendants(os.Getpid())
+		memory := memoryOf(pids)
+		if memory > greedyMemory {
+			rank(greedyRank, pids...)
+		}
+
 		switch {
 		case os.Getppid() != s.Grader:
 			return ""
-		case s.Limits.Memory > 0 && memoryOf(pids) > s.Limits.Memory:
+		case s.Limits.Memory > 0 && memory > s.Limits.Memory:
 			return OutOfMemory
 		case s.Limits.Threads > 0 && threadsOf(pids) > s.Limits.Threads:
 			return TooManyThreads
