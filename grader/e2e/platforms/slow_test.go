@@ -4,5 +4,5 @@ package platforms
 
 import "testing"
 
-// These transcripts have programs that do not build, so the grader also builds many controls.
-func TestFailedBuilds(t *testing.T) { runScripts(t, "testdata/slow") }
+// These transcripts grade many times, or have programs that do not build, for which the grader builds controls.
+func TestSlowPlatforms(t *testing.T) { runScripts(t, "testdata/slow") }

@@ -153,7 +153,7 @@ func (p *Plan) aboutCourse() []cli.Question {
 
 // aboutDownload returns a question if the gradebook may not show what the platform has now.
 func (p *Plan) aboutDownload() []cli.Question {
-	const layout = "2 January 2006 at 15:04"
+	const layout = "2 January 2006 at 15:04 MST" // A container has another zone than its user.
 
 	q := cli.Question{Name: ConfirmDownload, IfNot: "download the gradebook again"}
 	switch {

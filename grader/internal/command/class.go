@@ -7,6 +7,8 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path"
+	"path/filepath"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -170,7 +172,7 @@ func (c *classCommand) newBatch(
 	}
 	grade.Args = append(grade.Args, "--quiet")
 
-	settings := fmt.Sprintln(c.jobArgs(gradeWords), wordsOfCourse(loaded))
+	settings := fmt.Sprintln(c.jobArgs(gradeWords), wordsOfCourse(loaded, c.sources))
 	manifest := class.NewManifest(all, c.shard, c.terms(loaded, seed, c.disclose), build, settings)
 	manifest.Export, manifest.Exercise = exportPath, loaded.Exercise
 	if e.HasClones() {
@@ -187,7 +189,7 @@ func (c *classCommand) newBatch(
 // wordsOfCourse returns the texts of a course that appear in reports but affect no score, such as
 // titles and hints. These texts are part of each record's key, so that editing one causes the
 // reports to be regenerated.
-func wordsOfCourse(c *course.Course) []string {
+func wordsOfCourse(c *course.Course, from course.Sources) []string {
 	words := []string{fmt.Sprint(c.Mistakes)}
 	for _, level := range c.Levels {
 		words = append(words, level.Title, level.Lesson)
@@ -196,10 +198,26 @@ func wordsOfCourse(c *course.Course) []string {
 		}
 	}
 	for rule, test := range c.Tests() {
-		words = append(words, fmt.Sprintln(test.File, test.Line, test.Tags, test.Description, rule.Hint))
+		file := handedOutFile(test, from)
+		words = append(words, fmt.Sprintln(file, test.Line, test.Tags, test.Description, rule.Hint))
 		if test.WrongAnswer != nil {
 			words = append(words, test.WrongAnswer.Steps)
 		}
 	}
 	return words
+}
+
+// handedOutFile returns the path of a test's file as a report has it. Unlike test.File, it stays the same when
+// the course moves, or a flag spells its folder in another way.
+func handedOutFile(test *course.Test, from course.Sources) string {
+	folder, given := featuresFlag, from.Features
+	if test.Kind == course.Fixture {
+		folder, given = goldenFlag, from.Golden
+	}
+
+	below, err := filepath.Rel(given, test.File)
+	if given == "" || err != nil {
+		return test.File
+	}
+	return path.Join(folder, filepath.ToSlash(below))
 }
