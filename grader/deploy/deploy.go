@@ -1,5 +1,5 @@
-// Package deploy embeds the files that only a handout, or a folder from the command init, has. The recipes
-// for CI lie beside them.
+// Package deploy embeds the files that only a handout, or a folder from the command init, has, and the recipes
+// that give scores.
 package deploy
 
 import "embed"
@@ -11,3 +11,9 @@ import "embed"
 //go:embed handout/.github/workflows/grade.yml handout/.gitlab-ci.yml handout/.install-runtimes.sh
 //go:embed init/README.md
 var Files embed.FS
+
+// Recipes has the files with which a course's folder is graded in a container, in CI and on Gradescope.
+//
+//go:embed Containerfile github-class.yml kubernetes-class.yml kubernetes-volume.yml
+//go:embed gradescope/run_autograder gradescope/setup.sh package.sh packages/README.md
+var Recipes embed.FS

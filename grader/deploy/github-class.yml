@@ -1,7 +1,7 @@
 # Grades a class in one job on GitHub. It needs no change.
 #
-# Copy to   .github/workflows/class.yml in your own copy of Muster. Keep that repository private:
-#           it has the solutions and your students' work.
+# Before    Put the package for linux-amd64 into grader/deploy/packages; see the README there.
+# Copy to   .github/workflows/class.yml in the course's folder, and push that to a private repository.
 # Commit    the platform's export and your gradebook, or a folder such as clones/. Use git add --force,
 #           since Git ignores them here. In each clone, first delete .git and programs/.
 # Secret    MUSTER_SEED, if you want to choose the seed: a whole number, such as 4815162342.
@@ -17,16 +17,25 @@ on:
         description: The export, or a folder of submissions
         default: export.zip
       args:
-        description: Flags of grader class, such as --gradebook grades.csv; add --confirm course if a run has asked
+        description: Flags of muster class, such as --gradebook grades.csv; add --confirm course if a run has asked
 permissions:
   contents: read
 jobs:
   class:
     runs-on: ubuntu-24.04
     steps:
+      - name: Refuse a public repository
+        if: github.event.repository.visibility == 'public'
+        run: |
+          echo "Everybody could read the results. Make this repository private, and run the job again."
+          exit 2
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - name: Install Muster
+        run: |
+          sh grader/deploy/package.sh install "$RUNNER_TEMP/muster"
+          echo "$RUNNER_TEMP/muster" >> "$GITHUB_PATH"
       - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
         with:
           go-version: 1.27.3
@@ -35,7 +44,9 @@ jobs:
         run: |
           sh grader/deploy/handout/.install-runtimes.sh "$RUNNER_TOOL_CACHE/runtimes"
           echo "$RUNNER_TOOL_CACHE/runtimes/bin" >> "$GITHUB_PATH"
-      - run: make class
+      - name: Grade the class
+        # The shell reads the flags as it would on a terminal, with their quotes.
+        run: eval "muster class $ARGS -- \"\$SUBMISSIONS\""
         env:
           SUBMISSIONS: ${{ inputs.submissions }}
           ARGS: ${{ inputs.args }}

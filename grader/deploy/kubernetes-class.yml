@@ -4,11 +4,13 @@
 # Before    Follow kubernetes-volume.yml, once for each assignment.
 # Change    image, and the flags for your gradebook in the script below. For more or fewer pods, set
 #           completions, parallelism and SHARDS to the same number. Nodes need Linux 6.7 or newer.
-# Run       Leave out the second line if you have no gradebook. End the fourth with Ctrl+C when the Job
-#           is complete. The last line needs a folder that does not exist yet.
+# Run       these in the course's folder. The first replaces the volume's copy of the course, so repeat it
+#           after every edit. Leave out the third if you have no gradebook. End the fifth with Ctrl+C when
+#           the Job is complete. The last needs a folder that does not exist yet.
+#   tar -chf - features golden starter | kubectl exec -i muster-files -- sh -c 'cd /class && rm -rf features golden starter && tar -xf -'
 #   kubectl cp export.zip muster-files:/class/export.zip
 #   kubectl cp grades.csv muster-files:/class/grades.csv
-#   kubectl create -f kubernetes-class.yml
+#   kubectl create -f grader/deploy/kubernetes-class.yml
 #   kubectl get jobs --selector app=muster --watch
 #   kubectl cp muster-files:/class/results results
 #
@@ -52,8 +54,9 @@ spec:
           type: RuntimeDefault
       containers:
         - name: grader
-          image: REGISTRY/muster:VERSION
+          image: REGISTRY/muster:TAG
           imagePullPolicy: Always
+          workingDir: /class
           command: [sh, -euc]
           args:
             - |
@@ -75,7 +78,7 @@ spec:
               if [ ! -e "$run/$shard.done" ] && [ ! -e "$merged" ]; then
                 status=0
                 rm -f "$shards/$shard/class.json"
-                grader class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$shards/$shard" \
+                muster class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$shards/$shard" \
                   --confirm "$CONFIRM" /class/export.zip 8>&- || status=$?
                 [ -e "$shards/$shard/class.json" ] || exit $status
               fi
@@ -86,7 +89,7 @@ spec:
               mkdir -p "$run"
               touch "$run/$shard.done"
               if [ "$(find "$run" -maxdepth 1 -name '*.done' | wc -l)" = "$SHARDS" ]; then
-                grader merge "$@" --confirm "$CONFIRM" --out /class/results "$shards"/*/
+                muster merge "$@" --confirm "$CONFIRM" --out /class/results "$shards"/*/
                 touch "$merged"
                 rm -r "$run"
               fi

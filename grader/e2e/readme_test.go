@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/class/summary"
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
@@ -102,6 +103,20 @@ func TestLinksInHandout(t *testing.T) {
 			names = append(names, filepath.Join(h.Dir, name))
 		}
 	}
+	checkLinks(t, names)
+}
+
+// A folder from init has nothing of Muster's source, so no guide may lead there.
+func TestLinksInCourseFolder(t *testing.T) {
+	dir, files := t.TempDir(), gradertest.Tree{}
+	var names []string
+	for name, content := range builtin.Workspace() {
+		files[name] = string(content)
+		if filepath.Ext(name) == ".md" && !strings.HasPrefix(name, builtin.FrameFolder) {
+			names = append(names, filepath.Join(dir, name))
+		}
+	}
+	files.Write(t, dir)
 	checkLinks(t, names)
 }
 

@@ -1,15 +1,18 @@
 #!/usr/bin/env bash
 # Sets up the image of a Gradescope autograder, once, as root. It installs
-# bubblewrap, the languages of the starters, and the grader.
+# Muster, bubblewrap, and the languages of the starters.
 #
-# Copy to   the root of a zip file, next to run_autograder, with Muster in muster/.
-#           In the root folder of Muster, this command creates it:
-#   git archive -o gradescope.zip --add-file=grader/deploy/gradescope/setup.sh --add-file=grader/deploy/gradescope/run_autograder --prefix=muster/ HEAD
-# Change    nothing, but commit your scenarios first. Upload the zip file, and choose
-#           the newest Ubuntu, 6 GB of memory and a timeout of 40 minutes. Gradescope gives
+# Before    Put the package for linux-amd64 into grader/deploy/packages; see the README there.
+# Make      the zip file in the course's folder. It has a copy of the course, so make and upload it again
+#           after every edit. The first command matters: zip would keep a rule that you have deleted.
+#   rm -f gradescope.zip
+#   zip -qj gradescope.zip grader/deploy/gradescope/setup.sh grader/deploy/gradescope/run_autograder
+#   zip -q gradescope.zip LICENSE starter/*.md grader/deploy/package.sh grader/deploy/handout/.install-runtimes.sh
+#   zip -qr gradescope.zip features golden grader/deploy/packages -i '*.feature' '*/level.md' '*.bin' '*.golden' '*-linux-amd64.tar.gz' '*.sha256'
+# Upload    it, and choose the newest Ubuntu, 6 GB of memory and a timeout of 40 minutes. Gradescope gives
 #           0 points past either limit: one process of a program may fill 2 GiB, and a slow
 #           program takes more than ten minutes. Give the assignment the points that
-#           make check prints last: 100, unless you changed them.
+#           muster check prints last: 100, unless you changed them.
 set -euo pipefail
 
 # Only tests change these two folders.
@@ -19,11 +22,16 @@ RUNTIMES=${RUNTIMES:-/opt/runtimes}
 GO_VERSION=1.27.3
 GO_SHA256=65efbc80fdc1fa2cd2631cad5b481777a68e8725f34e89f50fc6ac714e379b40 # See linux-amd64 at go.dev/dl.
 
+# Submissions run as another user, and must not read the course or the seed.
+cd "$AUTOGRADER/source"
+chmod 700 .
+sh grader/deploy/package.sh install muster
+
 if ! hash bwrap curl; then
 	apt-get update -q
 	apt-get install -q -y --no-install-recommends bubblewrap ca-certificates curl
 fi
-sh "$AUTOGRADER/source/muster/grader/deploy/handout/.install-runtimes.sh" "$RUNTIMES"
+sh grader/deploy/handout/.install-runtimes.sh "$RUNTIMES"
 
 # The Go in Ubuntu's packages is too old.
 export PATH=$RUNTIMES/bin:/usr/local/go/bin:$PATH
@@ -34,25 +42,35 @@ if ! command -v go; then
 	rm /tmp/go.tar.gz
 fi
 
-cd "$AUTOGRADER/source/muster"
 export GOCACHE=$AUTOGRADER/source/go-build
-go build -buildvcs=false -o .bin/grader ./grader
-# If the image cannot grade, it fails here and not at the first submission. This
-# also compiles the standard library.
-.bin/grader grade --quiet --json .bin/solution.json solution
+rm -rf no-hidden-rules starters
+
+# grade_starter LANGUAGE FLAG...: succeeds if that starter builds and runs. It need not pass any test.
+grade_starter() {
+	local result=starters/$1.json
+	rm -f "$result"
+	muster/muster grade --features features --untrusted "${@:2}" --quiet --json "$result" "starters/$1" || true
+	grep -qsE '^  "verdict": "(fail|pass)"' "$result"
+}
+
+# If the image cannot grade a language, it fails here and not at the first submission. This
+# also compiles Go's standard library.
+for language in go python javascript java; do
+	muster/muster new --out "starters/$language" "$language" > /dev/null
+	if ! grade_starter "$language" --unsafe; then
+		echo "This machine cannot grade the starter for $language. Repair what is named above." >&2
+		exit 2
+	fi
+done
 
 # In the portable sandbox, a program could send the hidden requests over the network.
-rm -f "$AUTOGRADER/source/no-hidden-rules"
-if ! grep -q '"hidden": true' .bin/solution.json; then
-	touch "$AUTOGRADER/source/no-hidden-rules"
-elif ! .bin/grader grade --quiet --untrusted solution; then
-	echo "This machine cannot keep hidden rules secret. Make the autograder from a branch without them" \
-		"and their fixtures, and compute the final scores from the export, with grader class." >&2
-	exit 1
+if ! grep -q '"hidden": true' starters/go.json; then
+	touch no-hidden-rules
+elif ! grade_starter go; then
+	echo "This machine cannot keep hidden rules secret. Make the autograder from a copy of the course without" \
+		"them and their fixtures, and compute the final scores from the export, with muster class." >&2
+	exit 2
 fi
 
-# Submissions run as another user and must not read the solution or the seed.
-chmod 700 "$AUTOGRADER/source"
-
 # Everybody who is graded with this image gets the same random tests.
-od -An -N8 -tu8 /dev/urandom | tr -d ' ' > "$AUTOGRADER/source/seed.txt"
+od -An -N8 -tu8 /dev/urandom | tr -d ' ' > seed.txt

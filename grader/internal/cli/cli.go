@@ -74,6 +74,9 @@ type Streams struct {
 	// Name is how an error names the command, as in "grader watch". It is set by App.Run.
 	Name string
 
+	// Line has the words of the command line that follow the command's name. It is set by App.Run.
+	Line []string
+
 	// Invocation is set by App.Run.
 	Invocation text.Invocation
 }
@@ -81,6 +84,9 @@ type Streams struct {
 // OwnFolder is the value of Command.Args for a command that takes an optional folder, which
 // defaults to the student's own folder. The argument is stored in Streams.Invocation.Folder.
 const OwnFolder = "[DIR]"
+
+// MakeFlag is a flag of every command, which only the Makefile gives.
+const MakeFlag = "make"
 
 const keptAnnotation = "kept"
 
@@ -151,7 +157,7 @@ func (p App) Run(ctx context.Context, std Streams, args []string) (exitCode int)
 		args = []string{"help"}
 	}
 
-	std.Name = p.title() + " " + args[0]
+	std.Name, std.Line = p.title()+" "+args[0], args[1:]
 	std.Invocation.Grader = p.programCommand("grader")
 	std.Invocation.Lab = p.programCommand("lab")
 
@@ -227,8 +233,8 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, line []stri
 		c.Flags(f)
 	}
 	f.VisitAll(readAsDecimal)
-	f.BoolVar(&std.Invocation.Make, "make", false, "suggest make commands")
-	_ = f.MarkHidden("make") // Only the Makefile uses it.
+	f.BoolVar(&std.Invocation.Make, MakeFlag, false, "suggest make commands")
+	_ = f.MarkHidden(MakeFlag)
 	f.Usage = func() {
 		text.WriteParagraphs(std.Out, strings.TrimSpace(p.title()+" "+c.Name+" "+c.Args)+": "+c.About, "")
 		// pflag prints this suffix after a Boolean flag. Blanks replace it, to keep the alignment.

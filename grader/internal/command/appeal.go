@@ -25,7 +25,7 @@ func defineAppeal() cli.Command {
 		Args:  "EXPORT STUDENT",
 		About: "grade one student of a class again, and show why",
 		Flags: c.addFlags,
-		Run:   c.run,
+		Run:   c.offeringContainer(c.run),
 		Examples: []string{
 			"grader appeal submissions.zip annlee",
 			`grader appeal --out lab-3 submissions.zip "Ann Lee"`,

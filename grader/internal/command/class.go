@@ -29,7 +29,7 @@ func defineClass() cli.Command {
 		Args:  "EXPORT",
 		About: "grade an LMS export, or a folder of submissions",
 		Flags: c.addFlags,
-		Run:   c.run,
+		Run:   c.offeringContainer(c.run),
 		Examples: []string{
 			"grader class submissions.zip",
 			"grader class --gradebook grades.csv submissions.zip",

@@ -34,6 +34,9 @@ type classGrader struct {
 
 	// flags holds all flags of the command, and gradeFlags those that are shared with the grade command.
 	flags, gradeFlags *pflag.FlagSet
+
+	// exportPaths are the first arguments of the command, which name its exports. load sets them.
+	exportPaths []string
 }
 
 const seedFlag, featuresFlag, goldenFlag, sandboxFlag = "seed", class.FeaturesFlag, class.GoldenFlag, "sandbox"
@@ -86,6 +89,7 @@ func (c *classGrader) load(in text.Invocation, exportPaths ...string) (*course.C
 		return nil, err
 	}
 
+	c.exportPaths = exportPaths
 	c.Limits.RuntimeDir, c.sources.IsFinal = trustedRuntimeDir(), true
 	loaded, err := c.prepare(in)
 	hasCourse := func(exportPath string) bool { return isWithin(loaded.Features, exportPath) }

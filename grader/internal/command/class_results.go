@@ -38,6 +38,7 @@ type classResults struct {
 
 const (
 	outFlag, defaultOut = "out", "results"
+	gradebookFlag       = "gradebook"
 
 	freshUsage = "allow another seed, and remove the results on other terms that the export lacks"
 )
@@ -46,7 +47,7 @@ func (c *classResults) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.out, outFlag, defaultOut, "write the results to this `folder`, which remembers how they are graded")
 
 	g := &c.gradebook
-	f.StringVar(&g.File, "gradebook", "", "fill in a copy of this CSV `file` from your platform")
+	f.StringVar(&g.File, gradebookFlag, "", "fill in a copy of this CSV `file` from your platform")
 	f.StringVar(&g.ID, class.IDFlag, "", "the gradebook's `column` with the students' ids, if Muster does not find it")
 	f.StringVar(&g.Grade, class.GradeFlag, "", "the gradebook's `column` for the points, if Muster does not find it")
 	f.Float64Var(&g.Maximum, class.MaxFlag, 0,

@@ -26,7 +26,7 @@ func defineQuiz() cli.Command {
 		Args:  "EXPORT...",
 		About: "write a quiz on each student's own code, and its key",
 		Flags: c.addFlags,
-		Run:   c.run,
+		Run:   c.offeringContainer(c.run),
 		Examples: []string{
 			"grader quiz submissions.zip",
 			"grader quiz --out lab-3 submissions.zip late.zip",

@@ -117,7 +117,9 @@ func (s *settings) start(in text.Invocation) (grading.Loader, error) {
 	}
 
 	box, err := sandbox.Find(level)
-	if err != nil {
+	if lacking, ok := errors.AsType[*sandbox.LevelError](err); ok {
+		return nil, &refusal{problem: err.Error(), needed: level, reasons: lacking.Reasons}
+	} else if err != nil {
 		return nil, err
 	}
 	s.Limits.Sandbox = box

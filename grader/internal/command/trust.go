@@ -110,30 +110,29 @@ func isSystemLink(link string) bool {
 	return false
 }
 
-// secure prepares limits.Sandbox for running untrusted work. It returns an error if the sandbox is too
+// secure prepares limits.Sandbox for running untrusted work. It returns a *refusal if the sandbox is too
 // weak for that.
 func (t trust) secure(limits student.Limits) error {
 	box := limits.Sandbox
+	switch {
+	case t.allowsScripts && box.Level() != sandbox.Full:
+		return &refusal{
+			problem: fmt.Sprintf("--%s needs the full sandbox, and this machine has only the %v one",
+				scriptsFlag, box.Level()),
+			needed:  sandbox.Full,
+			reasons: box.Unavailable(),
+		}
+	case box.Level() == sandbox.Portable && !t.isUnsafe:
+		return &refusal{
+			problem: "submissions could read the course and reach each other, since this machine has only " +
+				"the portable sandbox",
+			needed:       sandbox.Restricted,
+			reasons:      box.Unavailable(),
+			offersUnsafe: true,
+		}
+	}
 
 	// Go's build cache holds the compiled solution, and other students' programs.
-	cache := student.GoCache(limits)
-	box.Hide(cache)
-
-	if t.allowsScripts && box.Level() != sandbox.Full {
-		return fmt.Errorf("--%s needs the full sandbox, and this machine has only the %v one.\n\n%s",
-			scriptsFlag, box.Level(), whyNoStrongerLevel(box))
-	}
-	if box.Level() == sandbox.Portable && !t.isUnsafe {
-		return fmt.Errorf("submissions could read the course and reach each other, since this machine has only "+
-			"the portable sandbox.\n\n%s Grade on a Linux with a stronger level, try the container of "+
-			"grader/deploy/Containerfile, or add --%s if you trust every submission",
-			whyNoStrongerLevel(box), unsafeFlag)
-	}
+	box.Hide(student.GoCache(limits))
 	return nil
-}
-
-// whyNoStrongerLevel returns a line for each level that does not work on this machine, and a sentence
-// on where to read more.
-func whyNoStrongerLevel(box *sandbox.Sandbox) string {
-	return strings.Join(box.Unavailable(), "\n") + "\n\ngrader/docs/sandbox.md says what each level needs."
 }

@@ -59,6 +59,9 @@ func (d Dist) writePackage(ctx context.Context, b Builder, system string) error 
 	if err != nil {
 		return err
 	}
+	if p.changelog, err = os.ReadFile(filepath.Join(b.Source, "grader", changelogFile)); err != nil {
+		return err
+	}
 	archive, err := p.archive(distFolder(system), cli.InstalledNames)
 	if err != nil {
 		return err

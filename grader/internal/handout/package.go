@@ -26,6 +26,9 @@ type Package struct {
 	// programs is keyed by "grader" and "lab".
 	programs map[string][]byte
 	licences []byte
+
+	// changelog is nil in a student's package.
+	changelog []byte
 }
 
 // A Supply is where packages come from: a Builder, a Dist, or the Running programs.
@@ -38,6 +41,9 @@ type Supply interface {
 
 // labelFile says in each archive which Muster it has, since a program for another system cannot be asked.
 const labelFile = "VERSION.txt"
+
+// changelogFile is in the folder grader of Muster's source, and in each archive of a Dist.
+const changelogFile = "CHANGELOG.md"
 
 func versionLine() string { return "Muster " + cli.Version + "\n" }
 
@@ -59,6 +65,10 @@ func (p Package) archive(folder string, names map[string]string) ([]byte, error)
 	files := map[string][]byte{
 		path.Join(folder, licencesFile): p.licences,
 		path.Join(folder, labelFile):    []byte(ownLabel()),
+	}
+
+	if p.changelog != nil {
+		files[path.Join(folder, changelogFile)] = p.changelog
 	}
 
 	var executables []string

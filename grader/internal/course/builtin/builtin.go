@@ -1,7 +1,7 @@
-// Package builtin has the files that an installed Muster carries: the shipped course, the guides, and the
-// frame of a handout.
+// Package builtin has the files that an installed Muster carries: the shipped course, the guides, the
+// recipes, and the frame of a handout.
 //
-// The guides and the frame are embedded where they are. The course is not, since an instructor keeps hidden
+// All but the course are embedded where they are. The course is not, since an instructor keeps hidden
 // rules in its folders. The folder shipped has a copy, which only go generate refreshes.
 package builtin
 
@@ -10,8 +10,6 @@ import (
 	"io/fs"
 	"maps"
 	"path"
-	"regexp"
-	"slices"
 	"strings"
 
 	"muster/grader/deploy"
@@ -29,8 +27,11 @@ var shipped embed.FS
 // dotPrefix stands for the leading dot of a name in the copy. Otherwise Git would obey the file there.
 const dotPrefix = "dot."
 
-// FrameFolder has the frame of a handout, in Muster's source and beside a course.
-const FrameFolder = "grader/deploy/handout"
+// These folders have the recipes and the frame of a handout, in Muster's source and beside a course.
+const (
+	RecipesFolder = "grader/deploy"
+	FrameFolder   = RecipesFolder + "/handout"
+)
 
 // editableFrame names the files of the frame that an instructor may want to change. The others have to fit
 // the programs, so Workspace leaves them out.
@@ -60,16 +61,11 @@ func Workspace() map[string][]byte {
 		files[name] = content
 	}
 	maps.Copy(files, read(docs.Files, ".", "grader/docs"))
+	maps.Copy(files, read(deploy.Recipes, ".", RecipesFolder))
 	maps.Copy(files, read(deploy.Files, "init/README.md", "README.md"))
-	pages := slices.Collect(maps.Keys(files))
 
 	for _, name := range editableFrame {
 		maps.Copy(files, read(deploy.Files, path.Join("handout", name), path.Join(FrameFolder, name)))
-	}
-	for _, name := range pages {
-		if path.Ext(name) == ".md" {
-			files[name] = withoutDeadLinks(name, files)
-		}
 	}
 	return files
 }
@@ -87,18 +83,4 @@ func read(embedded embed.FS, from, to string) map[string][]byte {
 		return err
 	})
 	return files
-}
-
-// withoutDeadLinks returns a page in which each link into the rest of Muster's source is plain text.
-func withoutDeadLinks(name string, files map[string][]byte) []byte {
-	markdownLink := regexp.MustCompile(`\[([^\]]+)\]\(([^)#:]+)(#[^)]*)?\)`)
-
-	return markdownLink.ReplaceAllFunc(files[name], func(link []byte) []byte {
-		parts := markdownLink.FindStringSubmatch(string(link))
-		words, target := parts[1], path.Join(path.Dir(name), parts[2])
-		if _, ok := files[target]; ok && target != "README.md" { // A workspace has another README.
-			return link
-		}
-		return []byte(words + " (`" + target + "` in Muster's source)")
-	})
 }

@@ -50,6 +50,10 @@ func TestNothingIsLeftOut(t *testing.T) {
 	for name := range shippedFiles(t) {
 		names = append(names, strings.TrimPrefix(name, "dot"))
 	}
+	for _, pattern := range []string{"Containerfile", "[^.]*.yml", "[^.]*.sh", "gradescope/[^.]*"} {
+		recipes, _ := fs.Glob(os.DirFS("."), "grader/deploy/"+pattern)
+		names = append(names, recipes...)
+	}
 
 	workspace, frame := builtin.Workspace(), builtin.Frame()
 	for _, name := range names {

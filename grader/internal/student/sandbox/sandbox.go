@@ -15,7 +15,6 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 )
 
@@ -59,7 +58,7 @@ type Sandbox struct {
 	pathFolders sync.Map
 }
 
-// Find returns a sandbox of the highest level that works on this machine. It returns an error if no
+// Find returns a sandbox of the highest level that works on this machine. It returns a *LevelError if no
 // level at or above demanded works.
 //
 // Portable always works. If no more is demanded, Find returns at once, and the sandbox's methods wait for the
@@ -79,10 +78,17 @@ func Find(demanded Level) (*Sandbox, error) {
 	if demanded == Portable || box.Level() >= demanded {
 		return box, nil
 	}
+	return nil, &LevelError{Demanded: demanded, Reasons: box.Unavailable()}
+}
 
-	const advice = "grader/docs/sandbox.md says what it needs"
-	reasons := strings.Join(box.Unavailable(), "; ")
-	return nil, fmt.Errorf("the sandbox level %v does not work on this machine (%s); %s", demanded, reasons, advice)
+// A LevelError says that no level at or above a demanded one works on this machine.
+type LevelError struct {
+	Demanded Level
+	Reasons  []string // Reasons is like the result of Sandbox.Unavailable.
+}
+
+func (e *LevelError) Error() string {
+	return fmt.Sprintf("the sandbox level %v does not work on this machine", e.Demanded)
 }
 
 // Level returns the sandbox's level.
