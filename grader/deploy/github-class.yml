@@ -24,10 +24,10 @@ jobs:
   class:
     runs-on: ubuntu-24.04
     steps:
-      - name: Refuse a public repository
-        if: github.event.repository.visibility == 'public'
+      - name: Refuse a repository that is not private
+        if: contains(fromJSON('["public", "internal"]'), github.event.repository.visibility)
         run: |
-          echo "Everybody could read the results. Make this repository private, and run the job again."
+          echo "Students could read the results. Make this repository private, and run the job again."
           exit 2
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -38,7 +38,7 @@ func (c *classGrader) offeringContainer(run runFunc) runFunc {
 	return func(ctx context.Context, std cli.Streams, args []string) error {
 		err := run(ctx, std, args)
 		r, isRefused := errors.AsType[*refusal](err)
-		if !isRefused || findHost() != macHost {
+		if !isRefused || findHost() != macHost || r.needed == sandbox.Full {
 			return err
 		}
 
@@ -49,9 +49,6 @@ func (c *classGrader) offeringContainer(run runFunc) runFunc {
 		way, err := c.wayToContainer(std, loaded, args)
 		if err != nil {
 			return err
-		}
-		if r.needed == sandbox.Full {
-			way = r.way() + " Or try this:\n\n" + way
 		}
 		return fmt.Errorf("%s.\n\n%s", r.problem, way)
 	}

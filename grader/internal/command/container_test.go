@@ -167,6 +167,14 @@ func TestEachMachineIsShownItsWay(t *testing.T) {
 	}
 }
 
+func TestMacThatNeedsTheFullSandbox(t *testing.T) {
+	withoutSandbox(t, macHost, "podman")
+	got := refuse(t, "class", "--sandbox=full", "all work")
+	if !strings.Contains(got, "bubblewrap") || strings.Contains(got, "podman") {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestCourseWithoutTheRecipe(t *testing.T) {
 	withoutSandbox(t, macHost, "podman")
 	if err := os.RemoveAll("grader"); err != nil {

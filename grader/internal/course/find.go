@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/text"
 )
@@ -192,8 +193,8 @@ func (s Sources) findGolden(features tree) (tree, error) {
 
 // Paths returns the folders and files that contain the course or its answers, without loading the
 // course. These are the features and golden folders, the symbolic links in them, any .git folder
-// above features, and any nearby copy of Muster's source, which has the solution. Paths omits a
-// course folder that it cannot find, since Load reports that error.
+// above features, what the recipes put beside it, and any nearby copy of Muster's source, which has the
+// solution. Paths omits a course folder that it cannot find, since Load reports that error.
 func (s Sources) Paths() []string {
 	features, _ := s.findFeatures()
 	golden, _ := s.findGolden(features)
@@ -215,6 +216,10 @@ func (s Sources) Paths() []string {
 
 	for dir := features.dir; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		paths = append(paths, filepath.Join(dir, ".git"))
+	}
+	if features.dir != "" {
+		root := filepath.Dir(features.dir)
+		paths = append(paths, filepath.Join(root, "gradescope.zip"), filepath.Join(root, builtin.RecipesFolder, "packages"))
 	}
 	for _, root := range []string{filepath.Dir(features.dir), filepath.Dir(ProgramFolder()), "."} {
 		if root, err := filepath.Abs(root); err == nil && isFolder(filepath.Join(root, "solution")) {

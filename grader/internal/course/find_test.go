@@ -13,6 +13,7 @@ func TestPathsToHide(t *testing.T) {
 	files := gradertest.Tree{"features/1-a/a.feature": "", "golden/a.bin": "", "solution/main.go": ""}
 	root := files.Write(t, filepath.Clean(t.TempDir()))
 	want := []string{root, filepath.Join(root, "features"), filepath.Join(root, "golden")}
+	want = append(want, filepath.Join(root, "gradescope.zip"), filepath.Join(root, "grader", "deploy", "packages"))
 
 	link := filepath.Join(root, "features", "1-a", "exam.feature")
 	if os.Symlink("elsewhere", link) == nil { // not every user of Windows may

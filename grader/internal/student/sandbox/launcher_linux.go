@@ -20,7 +20,7 @@ func launch(argument string) {
 	// Some privileges are per thread, so they must be dropped on the thread that calls exec.
 	runtime.LockOSThread()
 	s, status := parseSettings(argument), statusPipe()
-	rank(programRank, os.Getpid())
+	rank(programRank(), os.Getpid())
 	for _, step := range []struct {
 		name string
 		do   func() error
