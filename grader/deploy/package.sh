@@ -31,7 +31,8 @@ fail() {
 
 # tag_of NAME: prints the tag of a package, from its lines "Muster 1.2.3" and "starters 0a1b".
 tag_of() {
-	tar -xzOf "$packages/$1.tar.gz" "$1/VERSION.txt" | cut -d ' ' -f 2 | paste -s -d - -
+	tar -xzOf "$packages/$1.tar.gz" "$1/VERSION.txt" | cut -d ' ' -f 2 | paste -s -d - - | grep . ||
+		fail "$1.tar.gz is damaged."
 }
 
 case ${1:-}/$# in

@@ -214,7 +214,7 @@ func (m *mount) adviseMoving() string {
 		s.Paste("  " + text.EscapeLine(name))
 	})
 	return fmt.Sprintf("Grade in a container. That sees only the course's folder, %s, and not these:\n%s"+
-		"Move them into that folder, and repeat the command with their new paths.",
+		"Move them into that folder, if they exist. Then go there, and repeat the command with the new paths.",
 		text.EscapeLine(m.root.Name()), s)
 }
 
