@@ -218,8 +218,9 @@ func (s Sources) Paths() []string {
 		paths = append(paths, filepath.Join(dir, ".git"))
 	}
 	if features.dir != "" {
-		root := filepath.Dir(features.dir)
-		paths = append(paths, filepath.Join(root, "gradescope.zip"), filepath.Join(root, builtin.RecipesFolder, "packages"))
+		for _, name := range []string{"gradescope.zip", builtin.RecipesFolder + "/packages"} {
+			paths = append(paths, filepath.Join(filepath.Dir(features.dir), name))
+		}
 	}
 	for _, root := range []string{filepath.Dir(features.dir), filepath.Dir(ProgramFolder()), "."} {
 		if root, err := filepath.Abs(root); err == nil && isFolder(filepath.Join(root, "solution")) {
