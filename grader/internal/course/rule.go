@@ -93,12 +93,15 @@ func (c *Course) publish(test *Test, published Request) {
 // that refuses everything would pass the test.
 func withValidRequest(requests []Request, seed uint64) []Request {
 	for _, r := range requests {
-		if r.Judge(group.Answer{Refusal: "invalid"}) != nil {
+		if !r.AcceptsRefusal() {
 			return requests
 		}
 	}
 	return append(requests, validRequest(requests[0].Request.Op, seed))
 }
+
+// AcceptsRefusal reports whether an error is a correct answer, as it is for invalid bytes.
+func (r Request) AcceptsRefusal() bool { return r.Judge(group.Answer{Refusal: "invalid"}) == nil }
 
 // seedFor derives a seed for one purpose, such as one test, from the course's seed. It uses a
 // cryptographic hash, so that students cannot recover the course's seed from the requests that they

@@ -36,8 +36,8 @@ type Mode int
 
 const (
 	// Practice is for a student who is waiting for the result. Failures of the program are not
-	// repeated to confirm them, a timeout ends its level, and once a rule has failed, the grader
-	// stops waiting for its slow answers.
+	// repeated to confirm them, a timeout or another exceeded limit ends its level, and once a rule has
+	// failed, the grader stops waiting for its slow answers.
 	Practice Mode = iota
 
 	// Final is for a score that somebody relies on. Every rule runs. A failed build, a crash or a

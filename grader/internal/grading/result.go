@@ -20,8 +20,8 @@ type levelResult struct {
 	// requests; see Implements and markIgnored.
 	ignored bool
 
-	// stoppedAt is the name of the rule whose timeout has ended the level, or "". Only Practice mode
-	// ends a level early.
+	// stoppedAt is the name of the rule that has ended the level, or "". Only Practice mode ends a
+	// level early.
 	stoppedAt string
 }
 
@@ -41,6 +41,9 @@ type ruleResult struct {
 
 	// stoppedBy is report.Crash or report.Timeout if one of these has ended the rule, and otherwise "".
 	stoppedBy string
+
+	// isRunaway is true if the rule has ended at a timeout or a like limit; see the function isRunaway.
+	isRunaway bool
 }
 
 type testResult struct {

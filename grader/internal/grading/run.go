@@ -50,6 +50,7 @@ func runRule(
 				if answer.HasFault(group.TimedOut) {
 					result.stoppedBy = report.Timeout
 				}
+				result.isRunaway = isRunaway(request, answer)
 				return result, nil
 			}
 			if test.status != report.Passed {
@@ -64,6 +65,16 @@ func runRule(
 		}
 	}
 	return result, nil
+}
+
+// isRunaway reports whether the program has been stopped at a limit that it would probably reach in each
+// further rule too. That is not so if it has run out of memory on bytes that it must refuse: it has believed a
+// false length, and may pass all rules with valid bytes.
+func isRunaway(request course.Request, answer group.Answer) bool {
+	if answer.HasCause(group.OutOfMemory) && request.AcceptsRefusal() {
+		return false
+	}
+	return answer.ExceedsLimit()
 }
 
 func tooSlow(limit time.Duration) group.Answer {
@@ -117,13 +128,12 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	return nil
 }
 
-// stopsAt reports whether the result of a rule ends its level. In Practice mode a timeout does,
-// with two exceptions. One is a timeout in a hidden rule, which could not be shown to the student.
-// The other is a timeout in a rule without points, if the level also has rules with points: those
-// must still run.
+// stopsAt reports whether the result of a rule ends its level. In Practice mode a runaway program
+// does, with two exceptions. One is a hidden rule, which could not be shown to the student. The other is
+// a rule without points, if the level also has rules with points: those must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
-	return a.Mode == Practice && isShown && result.stoppedBy == report.Timeout
+	return a.Mode == Practice && isShown && result.isRunaway
 }
 
 // runLevels runs levels concurrently, each with its own process. The first error ends them all.

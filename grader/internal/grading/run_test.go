@@ -147,6 +147,62 @@ func TestTimeoutWaitsItsTurn(t *testing.T) {
 	}
 }
 
+// In practice every limit ends a level as a timeout does, but a final grading runs all rules.
+func TestLimitEndsItsLevel(t *testing.T) {
+	t.Parallel()
+	const skipped = `Not run after a crash (first in "Ranges"): 3 rules.`
+
+	for name, test := range map[string]struct {
+		fault group.Fault
+		want  string
+	}{
+		"memory":             {fault: group.Fault{OverLimit: true, Cause: group.OutOfMemory}, want: skipped},
+		"threads":            {fault: group.Fault{OverLimit: true, Cause: group.Exhausted}, want: skipped},
+		"refused allocation": {fault: group.Fault{Cause: group.OutOfMemory}},
+		"panic":              {},
+	} {
+		test.fault.Kind = group.Exited
+		program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+			if req.Op == group.Assign && len(req.Members) == 3 {
+				return group.Answer{Fault: &test.fault}
+			}
+			return correct(req)
+		})
+		if got := grade(t, small(), program).SkippedInWords(); got != test.want {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+
+		whole, err := Score(t.Context(), program, small())
+		if err != nil || whole.Levels[1].Points == 0 {
+			t.Errorf("%s: a final grading gives %+v, %v", name, whole.Levels[1].Score, err)
+		}
+	}
+}
+
+// A decoder that believes a false length is still correct for valid bytes.
+func TestMemoryForInvalidBytesEndsNoLevel(t *testing.T) {
+	t.Parallel()
+	full := group.Answer{Fault: &group.Fault{Kind: group.Exited, OverLimit: true, Cause: group.OutOfMemory}}
+	invalid := course.Request{Judge: func(a group.Answer) []string {
+		if a.Refusal == "" {
+			return []string{"the bytes are invalid"}
+		}
+		return nil
+	}}
+
+	for answer, wantsRest := range map[*group.Answer]bool{&full: true, &hang: false} {
+		first := &course.Test{Requests: func() []course.Request { return []course.Request{invalid} }}
+		rules := []*course.Rule{{Name: "Invalid", Tests: []*course.Test{first}}, {Tests: []*course.Test{testOf("a")}}}
+		c := &course.Course{Levels: []*course.Level{{Rules: rules}}}
+		level := newResults(c)[0]
+
+		a := newInProcess("ann", gradertest.LeaderFunc(func(group.Request) group.Answer { return *answer }), c)
+		if err := a.runLevel(t.Context(), level, visibleRules); err != nil || level.rules[1].hasRun() != wantsRest {
+			t.Errorf("after %+v, the next rule has run: %v (%v)", answer.Fault, !wantsRest, err)
+		}
+	}
+}
+
 func TestTimeoutKeepsLaterLevels(t *testing.T) {
 	t.Parallel()
 	r := grade(t, small(), func(req group.Request) group.Answer {

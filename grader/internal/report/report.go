@@ -252,8 +252,8 @@ type Level struct {
 	Score
 	Rules []Rule `json:"rules"`
 
-	// StoppedAt is the name of the rule whose timeout ended the level, or "". A timeout ends a level
-	// only in practice mode, which writes no JSON.
+	// StoppedAt is the name of the rule in which a timeout or another limit ended the level, or "". That
+	// happens only in practice mode, which writes no JSON.
 	StoppedAt string `json:"-"`
 }
 
@@ -281,7 +281,7 @@ type Rule struct {
 	// Description says what the rule requires. It is optional, and always empty for a hidden rule.
 	Description string `json:"-"`
 
-	// Skipped says that the rule was not run, because a timeout had ended its level.
+	// Skipped says that the rule was not run, because its level had ended; see Level.StoppedAt.
 	Skipped bool `json:"-"`
 }
 

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -46,29 +45,30 @@ func (r *Report) TestsRun() string {
 	return fmt.Sprintf("%d of %d tests run", len(r.Tests), len(r.Tests)+r.NotRun)
 }
 
-// skipped returns how many rules were skipped because of timeouts, and the name of the first rule
-// whose timeout caused a skip.
-func (r *Report) skipped() (rules int, after string) {
+// skipped returns how many rules were skipped, and the first rule that has caused a skip.
+func (r *Report) skipped() (rules int, after Rule) {
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
+			if rule.Name == level.StoppedAt && rules == 0 {
+				after = rule
+			}
 			if rule.Skipped {
 				rules++
-				after = cmp.Or(after, level.StoppedAt)
 			}
 		}
 	}
 	return rules, after
 }
 
-// SkippedInWords says how many rules were not run because of a timeout, or returns "".
+// SkippedInWords says how many rules were not run because of a timeout or another limit, or returns "".
 func (r *Report) SkippedInWords() string {
 	rules, after := r.skipped()
 	if rules == 0 {
 		return ""
 	}
 
-	const words = `Not run after a timeout (first in "%s"): %s.`
-	return fmt.Sprintf(words, text.EscapeLine(after), text.Count(rules, "rule"))
+	const words = `Not run after a %s (first in "%s"): %s.`
+	return fmt.Sprintf(words, after.StoppedBy, text.EscapeLine(after.Name), text.Count(rules, "rule"))
 }
 
 // PointsInWords returns the points as every format shows them.
