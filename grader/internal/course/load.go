@@ -5,8 +5,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"io/fs"
-	"math"
 	"path"
 	"regexp"
 	"slices"
@@ -14,7 +12,6 @@ import (
 	"unicode/utf8"
 
 	"muster/grader/internal/course/scenario"
-	"muster/grader/internal/systemfile"
 	"muster/grader/internal/text"
 )
 
@@ -141,7 +138,7 @@ func (l *loader) add(diagnostic scenario.Diagnostic) {
 
 // readFiles reads every file in the features folder.
 func (l *loader) readFiles() error {
-	names, err := listFiles(l.features, ".")
+	files, err := l.features.parseFiles()
 	if err != nil {
 		return err
 	}
@@ -154,12 +151,8 @@ func (l *loader) readFiles() error {
 		return levels[folder]
 	}
 
-	for _, name := range names {
-		content, err := fs.ReadFile(l.features, name)
-		if err != nil {
-			return err
-		}
-
+	for _, f := range files {
+		name, content := f.name, f.content
 		shown := path.Join(l.features.name, name)
 		folder, rest, isInFolder := strings.Cut(name, "/")
 		switch {
@@ -175,7 +168,7 @@ func (l *loader) readFiles() error {
 		case !isInFolder:
 			l.reject(shown, 1, "this file is in no level", "move it into the folder of a level, such as 2-range")
 		default:
-			l.addRule(levelOf(folder), name, withValidComments(content))
+			l.addRule(levelOf(folder), f)
 		}
 	}
 	return nil
@@ -199,15 +192,6 @@ func (l *loader) checkEncoding(file string, content []byte) bool {
 	return true
 }
 
-// withValidComments drops from a file that has passed checkEncoding the bytes that are not UTF-8. They would
-// make text.Decode take the whole file for Windows-1252.
-func withValidComments(content []byte) []byte {
-	if text.IsUTF16(content) {
-		return content
-	}
-	return bytes.ToValidUTF8(content, nil)
-}
-
 // isMisnamedRule reports whether a file without the extension .feature is meant as a rule. A page of
 // Markdown may quote one, so it counts only if it begins like one.
 func isMisnamedRule(name, source string) bool {
@@ -228,46 +212,6 @@ var (
 	// of tags with the points.
 	beginsAsRule = regexp.MustCompile(`\A(\s*(#.*\n|@\S+))*\s*(Feature:|` + pointsTag + `:\d+( +@\S+)* *\n)`)
 )
-
-// listFiles returns the files in dir and below it, sorted by the numbers in front of their names. It
-// follows links, and leaves out the lock and backup files of editors, and the files that a system adds.
-func listFiles(files fs.FS, dir string) ([]string, error) {
-	entries, err := fs.ReadDir(files, dir)
-	if err != nil {
-		return nil, err
-	}
-	slices.SortStableFunc(entries, func(a, b fs.DirEntry) int {
-		return cmp.Compare(leadingNumber(a.Name()), leadingNumber(b.Name()))
-	})
-
-	var names []string
-	for _, entry := range entries {
-		if editorFile.MatchString(entry.Name()) || systemfile.Is(entry.Name()) {
-			continue
-		}
-
-		found := []string{path.Join(dir, entry.Name())}
-		info, err := fs.Stat(files, found[0])
-		if err == nil && info.IsDir() {
-			found, err = listFiles(files, found[0])
-		}
-		if err != nil {
-			return nil, err
-		}
-		names = append(names, found...)
-	}
-	return names, nil
-}
-
-var editorFile = regexp.MustCompile(`^[.#]|~$`)
-
-// leadingNumber returns 2 for a name such as "2-range" or "2b-idle". For a name without a number it
-// returns math.MaxInt, so that the name sorts last.
-func leadingNumber(name string) int {
-	number := math.MaxInt
-	_, _ = fmt.Sscanf(name, "%d", &number)
-	return number
-}
 
 // PublicSum returns the Sum that the whole course has in a handout, which lacks the hidden rules.
 func (c *Course) PublicSum() string {

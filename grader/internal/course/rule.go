@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
-	"path"
 	"slices"
 	"sync"
 
@@ -15,18 +14,16 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// addRule reads a feature file, and adds its rule to a level. name is the file's path below the
-// features folder.
-func (l *loader) addRule(level *Level, name string, text []byte) {
-	file := path.Join(l.features.name, name)
-	feature, diagnostics := scenario.ParseFeature(file, text)
-	if len(diagnostics) > 0 {
-		l.diagnostics = append(l.diagnostics, diagnostics...)
+// addRule adds the rule of a feature file to a level.
+func (l *loader) addRule(level *Level, f *parsedFile) {
+	if len(f.diagnostics) > 0 {
+		l.diagnostics = append(l.diagnostics, f.diagnostics...)
 		return
 	}
 
+	feature, file := f.feature, f.feature.File
 	isHidden := hasTag(feature, hiddenTag)
-	if !isHidden && !l.checkPublicRule(feature, name) {
+	if !isHidden && !l.checkPublicRule(feature, f.name) {
 		return // Further advice, such as on its hint, would assume that the rule is meant to be public.
 	}
 

@@ -93,8 +93,12 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		return group.Answer{Fault: l.program.quoting(line, id, fault)}, true
 	}
 
+	if answer.Refusal == "" {
+		return answer, true
+	}
+
 	var raised text.Place
-	if answer.Refusal != "" && json.Unmarshal(r.Place, &raised, lenient) == nil {
+	if json.Unmarshal(r.Place, &raised, lenient) == nil {
 		answer.Place = l.program.ownPlace(raised.File, raised.Line)
 	}
 	if isExhausted("", answer.Refusal) {
