@@ -46,6 +46,20 @@ func TestSampleSubmissions(t *testing.T) {
 	}
 }
 
+// The syntax is checked while the program starts. Its error counts, whatever the start does.
+func TestSyntaxErrorGoesBeforeTheStart(t *testing.T) {
+	t.Parallel()
+	for _, files := range []gradertest.Tree{
+		{"decode.py": "def decode_subscription(b): pass\nwhile True: pass\n", "assign.py": "def assign_range(:\n"},
+		{"decode.js": "function decodeSubscription() {}\nfor (;;);\n", "assign.js": "function assignRange( {\n"},
+	} {
+		r := grade(t, files.Write(t, t.TempDir()))
+		if !strings.Contains(r.Next, "does not compile") {
+			t.Errorf("%s: %s", r.Verdict, r.Next)
+		}
+	}
+}
+
 func TestAllocatingAFalseLength(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("memory is limited on Linux only")

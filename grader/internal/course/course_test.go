@@ -1,6 +1,7 @@
 package course_test
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
@@ -448,5 +450,31 @@ func TestUnusedFixtures(t *testing.T) {
 		if got := strings.Join(c.UnusedFixtures(from), " "); got != test.want {
 			t.Errorf("got %s, want %s", got, test.want)
 		}
+	}
+}
+
+// The files are parsed at once, and the long first one ends last.
+func TestDiagnosticsKeepTheOrderOfTheFiles(t *testing.T) {
+	const unknownStep = "\n  Scenario: Wrong\n    Given a miracle\n"
+
+	features := files{"1-a/1.feature": ruleA + strings.Repeat(rangeScenario, 50) + unknownStep}
+	want := []string{"features/1-a/1.feature"}
+	for i := 2; i <= 12; i++ {
+		name := fmt.Sprintf("1-a/%d.feature", i)
+		features[name] = ruleA + unknownStep
+		want = append(want, "features/"+name)
+	}
+
+	_, err := load(t, features)
+	invalid, ok := errors.AsType[*scenario.InvalidFiles](err)
+	if !ok {
+		t.Fatalf("got %v", err)
+	}
+	var got []string
+	for _, d := range invalid.Diagnostics {
+		got = append(got, d.File)
+	}
+	if diff := cmp.Diff(want, slices.Compact(got)); diff != "" {
+		t.Error(diff)
 	}
 }

@@ -43,7 +43,7 @@ func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool
 // build or start (a *student.Broken) before returning that error. In both modes, an error about a
 // missing runtime is returned as it is, and any other error is passed to assignBlame.
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
-	program, buildErr := a.buildAndStart(ctx, source)
+	program, buildErr := student.BuildAndStart(ctx, *source, a.Limits)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
 	switch {
 	case buildErr == nil, isBroken && a.Mode == Practice, errors.Is(buildErr, student.ErrNoRuntime):
@@ -53,7 +53,7 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 	}
 
 	err := confirm(broken.TimedOut, a.buildControl(ctx, source), func() (bool, error) {
-		program, buildErr = a.buildAndStart(ctx, source)
+		program, buildErr = student.BuildAndStart(ctx, *source, a.Limits)
 		return errors.As(buildErr, &broken), nil
 	})
 	if err != nil {
@@ -69,7 +69,7 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission, cause error) error {
 	recurs := false
 	err := confirm(false, a.buildControl(ctx, source), func() (bool, error) {
-		program, err := a.buildAndStart(ctx, source)
+		program, err := student.BuildAndStart(ctx, *source, a.Limits)
 		if err == nil {
 			program.Close()
 		}
@@ -95,19 +95,6 @@ func (a *attempt) buildControl(ctx context.Context, source *submission.Submissio
 		defer c.Close()
 		return c.Run(ctx, group.Request{Op: group.Decode})
 	}
-}
-
-func (a *attempt) buildAndStart(ctx context.Context, s *submission.Submission) (*student.Program, error) {
-	program, err := student.BuildSubmission(ctx, *s, a.Limits)
-	if err != nil {
-		return nil, err
-	}
-
-	if err := program.CheckStart(ctx, a.Limits); err != nil {
-		program.Close()
-		return nil, err
-	}
-	return program, nil
 }
 
 // control is a program that is known to work: a *student.Control, or a fake in tests.

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/panics"
@@ -97,19 +98,7 @@ func (s ruleSet) has(r *course.Rule) bool { return r.Hidden == (s == hiddenRules
 // Starting a program can take longer than a whole rule, so the rules of a level share one process.
 // The leader starts a new process only after a crash or a timeout. A wrong answer is never retried,
 // even if its cause is state that the program has kept from an earlier rule.
-func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSet) error {
-	leader := a.target.Start(a.Limits)
-	defer leader.Close()
-
-	// A program that ignores the requested strategy answers with a range assignment. Such a program
-	// has not begun the level.
-	if level.Op().IsStrategy() && rules == visibleRules && !Implements(ctx, leader, level.Op()) {
-		level.ignored = true
-		if !level.Counts() {
-			return nil
-		}
-	}
-
+func (a *attempt) runLevel(ctx context.Context, leader group.Leader, level *levelResult, rules ruleSet) error {
 	for i, rule := range level.Rules {
 		if !rules.has(rule) || level.stoppedAt != "" {
 			continue
@@ -139,12 +128,46 @@ func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 // runLevels runs levels concurrently, each with its own process. The first error ends them all.
 func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, rules ruleSet) error {
 	running, ctx := errgroup.WithContext(ctx)
-	for _, level := range levels {
+	begin := func(level *levelResult, leader explain.Session) {
 		running.Go(func() error {
-			return panics.Try(func() error { return a.runLevel(ctx, level, rules) })
+			defer leader.Close()
+			return panics.Try(func() error { return a.runLevel(ctx, leader, level, rules) })
 		})
 	}
+
+	var strategies []*levelResult
+	for _, level := range levels {
+		if level.Op().IsStrategy() && rules == visibleRules {
+			strategies = append(strategies, level)
+		} else {
+			begin(level, a.target.Start(a.Limits))
+		}
+	}
+	running.Go(func() error {
+		return panics.Try(func() error {
+			a.beginStrategies(ctx, strategies, begin)
+			return nil
+		})
+	})
 	return running.Wait()
+}
+
+// beginStrategies calls begin for each level that counts, or whose strategy the program implements. A program that
+// ignores the requested strategy answers with a range assignment, and has not begun the level. That is the usual
+// case, so the process of a level that does not run is used for the next one.
+func (a *attempt) beginStrategies(
+	ctx context.Context, levels []*levelResult, begin func(*levelResult, explain.Session),
+) {
+	leader := a.target.Start(a.Limits)
+	defer func() { leader.Close() }()
+
+	for _, level := range levels {
+		level.ignored = !Implements(ctx, leader, level.Op())
+		if level.Counts() || !level.ignored {
+			begin(level, leader)
+			leader = a.target.Start(a.Limits)
+		}
+	}
 }
 
 // splitLevels divides the levels into those with at least one rule that counts, and the rest.

@@ -88,6 +88,61 @@ func (p *wearing) Send(_ context.Context, req group.Request) (group.Answer, erro
 	return correct(req), nil
 }
 
+// recording is a leader that notes which kinds of requests its process gets.
+type recording struct {
+	gradertest.LeaderFunc
+	ops map[group.Op]bool
+}
+
+func (recording) Close() {}
+
+func (r recording) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	r.ops[req.Op] = true
+	return r.LeaderFunc.Send(ctx, req)
+}
+
+// Strategies that a program lacks cost one process together, and no two levels that run share one.
+func TestProcessesForStrategies(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct {
+		written   []group.Op
+		processes int
+	}{
+		{written: nil, processes: 1},
+		{written: []group.Op{group.Sticky}, processes: 1},
+		{written: []group.Op{group.RoundRobin}, processes: 2},
+		{written: []group.Op{group.RoundRobin, group.Sticky}, processes: 2},
+	} {
+		program := func(req group.Request) group.Answer {
+			if req.Op.IsStrategy() && !slices.Contains(test.written, req.Op) {
+				return group.Answer{Refusal: "not written yet"}
+			}
+			return correct(req)
+		}
+
+		var sessions []recording
+		a := newInProcess("ann", nil, small())
+		a.target.Start = func(student.Limits) explain.Session {
+			sessions = append(sessions, recording{LeaderFunc: program, ops: map[group.Op]bool{}})
+			return sessions[len(sessions)-1]
+		}
+		levels := slices.DeleteFunc(newResults(small()), func(l *levelResult) bool { return !l.Op().IsStrategy() })
+		if err := a.runLevels(t.Context(), levels, visibleRules); err != nil {
+			t.Fatal(err)
+		}
+
+		used := slices.DeleteFunc(sessions, func(s recording) bool { return len(s.ops) == 0 })
+		if len(used) != test.processes {
+			t.Errorf("with %v: %d processes, want %d", test.written, len(used), test.processes)
+		}
+		for _, level := range levels {
+			if want := slices.Contains(test.written, level.Op()); level.rules[0].passed() != want {
+				t.Errorf("with %v: %s passes: %v", test.written, level.ID, !want)
+			}
+		}
+	}
+}
+
 // A level has one process, and no rule gets a second try in another.
 func TestWrongAnswerStands(t *testing.T) {
 	t.Parallel()
@@ -99,7 +154,7 @@ func TestWrongAnswerStands(t *testing.T) {
 
 	a := newInProcess("ann", nil, small())
 	a.target.Start = func(student.Limits) explain.Session { return &wearing{lifetime: inFirstRule} }
-	if err := a.runLevel(t.Context(), level, visibleRules); err != nil {
+	if err := a.runLevels(t.Context(), []*levelResult{level}, visibleRules); err != nil {
 		t.Fatal(err)
 	}
 	for i, rule := range level.rules {
@@ -194,10 +249,11 @@ func TestMemoryForInvalidBytesEndsNoLevel(t *testing.T) {
 		first := &course.Test{Requests: func() []course.Request { return []course.Request{invalid} }}
 		rules := []*course.Rule{{Name: "Invalid", Tests: []*course.Test{first}}, {Tests: []*course.Test{testOf("a")}}}
 		c := &course.Course{Levels: []*course.Level{{Rules: rules}}}
-		level := newResults(c)[0]
+		levels := newResults(c)
 
 		a := newInProcess("ann", gradertest.LeaderFunc(func(group.Request) group.Answer { return *answer }), c)
-		if err := a.runLevel(t.Context(), level, visibleRules); err != nil || level.rules[1].hasRun() != wantsRest {
+		err := a.runLevels(t.Context(), levels, visibleRules)
+		if err != nil || levels[0].rules[1].hasRun() != wantsRest {
 			t.Errorf("after %+v, the next rule has run: %v (%v)", answer.Fault, !wantsRest, err)
 		}
 	}

@@ -18,7 +18,7 @@ import (
 )
 
 // build copies the submission's files to the scratch folder and builds them. It sets p.argv, the
-// command line that starts the program.
+// command line that starts the program. It leaves the syntax of Python and JavaScript to checkSyntax.
 func (p *Program) build(ctx context.Context, limits Limits) error {
 	if err := os.Mkdir(p.dir, copyMode); err != nil {
 		return err
@@ -37,9 +37,10 @@ func (p *Program) build(ctx context.Context, limits Limits) error {
 	case submission.Go:
 		return p.buildGo(ctx, limits)
 	case submission.Python:
-		return p.buildPython(ctx, limits)
+		p.preparePython()
+		return nil
 	case submission.JavaScript:
-		return p.buildJavaScript(ctx, limits)
+		return p.prepareJavaScript()
 	case submission.Java:
 		return p.buildJava(ctx, limits)
 	}

@@ -1,7 +1,6 @@
 package student
 
 import (
-	"cmp"
 	"context"
 	_ "embed"
 	"encoding/json"
@@ -16,41 +15,23 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 
-	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/panics"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
-// buildPython checks the syntax of a Python program.
-func (p *Program) buildPython(ctx context.Context, limits Limits) error {
-	python := p.executable
-
+// preparePython sets the command lines of a Python program.
+func (p *Program) preparePython() {
 	script := pythonMain
 	if pythonLimitsItself {
 		script = fmt.Sprintf(pythonMemoryLimit, sandbox.DefaultLimits().Memory) + script
 	}
 
 	const unbuffered, noCacheFiles, noPackages = "-u", "-B", "-S"
-	p.wrapper = []string{python, "-X", "utf8", unbuffered, noCacheFiles, noPackages, "-c", script}
+	p.wrapper = []string{p.executable, "-X", "utf8", unbuffered, noCacheFiles, noPackages, "-c", script}
 	p.argv = slices.Concat(p.wrapper, []string{p.Language.MainFile()})
-	return p.compile(ctx, limits, append([]string{python, "-I", noPackages, "-c", pythonCheck}, p.loadedFiles()...))
 }
-
-// pythonCheck is a script that reports the first error as "python -m py_compile FILE..." does. That command
-// takes twice as long, since it imports a dozen modules and writes files.
-const pythonCheck = `
-import sys
-for name in sys.argv[1:]:
-    try:
-        compile(open(name, "rb").read(), name, "exec")
-    except Exception as error:
-        import py_compile
-        sys.exit(py_compile.PyCompileError(type(error), error, name).msg)
-`
 
 // pythonMain is a script that does what "python FILE ARG..." does, and also defines the built-ins exit
 // and quit. Python runs with the flag -S to hide the installed packages, but that flag also removes
@@ -110,53 +91,18 @@ var nodePreloadSource string
 
 const nodeNoPackages = "--no-global-search-paths"
 
-// buildJavaScript checks the syntax of a JavaScript program.
-func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
-	node := p.executable
-
+// prepareJavaScript sets the command lines of a JavaScript program.
+func (p *Program) prepareJavaScript() error {
 	names, _ := json.Marshal(p.Files.Names()) // Encoding strings cannot fail.
 	preload := fmt.Appendf(nil, "%s\nrequireExactNames(%s);\n", nodePreloadSource, names)
 	if err := p.writeFiles(submission.Files{nodePreload: preload}); err != nil {
 		return err
 	}
-	command := []string{node, nodeNoPackages, "--require", "./" + nodePreload}
+	command := []string{p.executable, nodeNoPackages, "--require", "./" + nodePreload}
 	p.argv = slices.Concat(command, []string{p.Language.MainFile()})
 	// --expose-internals lets a wrapper, such as the trace recorder, use Node's internal parser.
 	p.wrapper = slices.Concat(command, []string{"--expose-internals"})
-
-	// For an import or export statement, Node would print the advice to set "type": "module". That
-	// setting breaks the starter, so warnings are turned off.
-	const noModuleAdvice = "--no-warnings"
-	files := p.loadedFiles()
-	errs := make([]error, len(files))
-
-	var checks sync.WaitGroup // Node checks only one file at a time.
-	for i, name := range files {
-		checks.Go(func() {
-			errs[i] = panics.Try(func() error {
-				return p.compile(ctx, limits, []string{node, noModuleAdvice, "--check", name})
-			})
-		})
-	}
-	checks.Wait()
-	return cmp.Or(errs...)
-}
-
-// loadedFiles returns the files that a Python or JavaScript program is known to load: its main file
-// and, if that is the starter's main file, the files with the exercise's functions. Any other file
-// may be an unused draft.
-func (p *Program) loadedFiles() []string {
-	names := []string{p.Language.MainFile()}
-	if !p.UsesStarter() {
-		return names
-	}
-
-	for _, op := range group.Ops {
-		if _, name := p.Language.Function(op); p.Files[name] != nil && !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	return names
+	return nil
 }
 
 // javaOptions make Java start quickly, and behave the same on every machine.

@@ -117,13 +117,28 @@ func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits
 
 // BuildSubmission is like Build, for a submission that was already read.
 func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits) (*Program, error) {
+	return buildChecked(ctx, s, limits, (*Program).checkSyntax)
+}
+
+// BuildAndStart is like BuildSubmission followed by CheckStart, but quicker.
+func BuildAndStart(ctx context.Context, s submission.Submission, limits Limits) (*Program, error) {
+	return buildChecked(ctx, s, limits, (*Program).checkSyntaxAndStart)
+}
+
+// buildChecked builds a submission, and returns the program if it passes a check.
+func buildChecked(
+	ctx context.Context, s submission.Submission, limits Limits, check func(*Program, context.Context, Limits) error,
+) (*Program, error) {
 	scratch, err := sandbox.NewScratch()
 	if err != nil {
 		return nil, err
 	}
 
 	p := newProgram(s, scratch)
-	if err := p.build(ctx, limits); err != nil {
+	if err = p.build(ctx, limits); err == nil {
+		err = check(p, ctx, limits)
+	}
+	if err != nil {
 		p.Close()
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 )
 
@@ -134,8 +135,35 @@ func codeOf(name string, content []byte) []byte {
 	if len(content) > maxSource {
 		return content
 	}
-	return tokenIn(name).ReplaceAll(content, []byte("$2$3$4"))
+
+	token := tokenIn(name)
+	if code := startersCode()[sourceKey{token, string(content)}]; code != nil {
+		return bytes.Clone(code())
+	}
+	return dropComments(token, content)
 }
+
+func dropComments(token *regexp.Regexp, content []byte) []byte {
+	return token.ReplaceAll(content, []byte("$2$3$4"))
+}
+
+type sourceKey struct {
+	token   *regexp.Regexp
+	content string
+}
+
+// startersCode has a function for each file of the starters, which computes its codeOf only once. Nearly every
+// upload has a starter's main file, which is long, and is examined many times.
+var startersCode = sync.OnceValue(func() map[sourceKey]func() []byte {
+	all := map[sourceKey]func() []byte{}
+	for l := range Other {
+		for name, content := range l.Starter() {
+			token := tokenIn(name)
+			all[sourceKey{token, string(content)}] = sync.OnceValue(func() []byte { return dropComments(token, content) })
+		}
+	}
+	return all
+})
 
 // tokenIn returns the pattern for a token in the named file.
 func tokenIn(name string) *regexp.Regexp {
