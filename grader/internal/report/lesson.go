@@ -17,11 +17,12 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/text"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	extensionast "github.com/yuin/goldmark/extension/ast"
-	goldmarktext "github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	extensionast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	goldmarktext "github.com/yuin/goldmark/v2/text"
 )
 
 // A lesson is one section of the exercise, excluding its subsections.
@@ -32,8 +33,11 @@ type lesson struct {
 	link    string // link is the section's address, as a rule's Lesson gives it.
 }
 
-// markdownConverter parses and renders the exercise, which has tables.
-var markdownConverter = goldmark.New(goldmark.WithExtensions(extension.Table))
+// These parse and render the exercise, which has tables.
+var (
+	markdownParser   = parser.New(parser.WithExtensions(extension.TableParser))
+	markdownRenderer = html.New(html.WithExtensions(extension.TableHTMLRenderer))
+)
 
 // focusable lets the keyboard reach the boxes that may scroll. In the exercise's own text, < is escaped.
 var focusable = strings.NewReplacer("<pre>", `<pre tabindex="0">`, "<table>", `<table tabindex="0">`)
@@ -52,20 +56,20 @@ func lessonsOf(exercise course.Exercise) []lesson {
 // before the first heading.
 func sections(page, markdown string) []lesson {
 	source := []byte(strings.ReplaceAll(markdown, "\r\n", "\n"))
-	document := markdownConverter.Parser().Parse(goldmarktext.NewReader(source))
+	document := markdownParser.Parse(source)
 	adaptToPage(document)
 
 	var lessons []lesson
-	for block := document.FirstChild(); block != nil; block = block.NextSibling() {
-		if block.Kind() == ast.KindHeading {
-			heading := string(block.Lines().Value(source))
+	for block := range document.Children() {
+		if h, isHeading := block.(*ast.Heading); isHeading {
+			heading := goldmarktext.NewLines(h.Source()).Str(source)
 			anchor := anchorOf(heading)
 			link := path.Join(path.Dir(explain.Exercise), page) + "#" + anchor
 			lessons = append(lessons, lesson{Heading: heading, Anchor: anchor, link: link})
 		} else if len(lessons) > 0 {
-			var html strings.Builder
-			_ = markdownConverter.Renderer().Render(&html, source, block) // Writing to memory cannot fail.
-			lessons[len(lessons)-1].Text += template.HTML(focusable.Replace(html.String()))
+			var rendered strings.Builder
+			_ = markdownRenderer.Render(&rendered, source, block) // Writing to memory cannot fail.
+			lessons[len(lessons)-1].Text += template.HTML(focusable.Replace(rendered.String()))
 		}
 	}
 	return lessons
@@ -88,11 +92,11 @@ func adaptToPage(parent ast.Node) {
 		switch {
 		case node.Kind() == ast.KindLink, node.Kind() == ast.KindImage:
 			for node.HasChildren() {
-				parent.InsertBefore(parent, node, node.FirstChild())
+				parent.InsertBefore(node, node.FirstChild())
 			}
-			parent.RemoveChild(parent, node)
+			parent.RemoveChild(node)
 		case parent.Kind() == extensionast.KindTableHeader:
-			node.SetAttributeString("scope", "col")
+			node.SetAttribute("scope", goldmarktext.NewMultiLineValue("col", goldmarktext.IdentityDecoder))
 		}
 		node = next
 	}

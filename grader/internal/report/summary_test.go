@@ -7,27 +7,26 @@ import (
 
 	"muster/grader/internal/explain"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
 )
 
 // A Markdown parser finds only the elements that WriteSummary writes itself, and
 // code blocks are complete.
 func TestSummaryIsHarmless(t *testing.T) {
 	elements := []string{
-		"Document", "Heading", "Paragraph", "Text", "Emphasis", "CodeBlock", "Link",
-		"Table", "TableHeader", "TableRow", "TableCell", "TextBlock",
+		"Document", "Heading", "Paragraph", "Text", "Strong", "CodeBlock", "Link",
+		"Table", "TableHeader", "TableBody", "TableRow", "TableCell",
 	}
 
 	for name, r := range samples() {
 		source := []byte(written(t, with(WriteSummary, "https://example.org/"), r))
-		parser := goldmark.New(goldmark.WithExtensions(extension.GFM)).Parser()
+		document := parser.New(parser.WithExtensions(extension.GFMParser)).Parse(source)
 
 		var links, headings int
 		var code string
-		err := ast.Walk(parser.Parse(text.NewReader(source)), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+		err := ast.Walk(document, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 			if !entering {
 				return ast.WalkContinue, nil
 			}
@@ -40,11 +39,11 @@ func TestSummaryIsHarmless(t *testing.T) {
 				headings++
 			case *ast.Link:
 				links++
-				if !strings.HasPrefix(string(n.Destination), "https://example.org/starter/README.md#") {
-					t.Errorf("%s: a link to %s", name, n.Destination)
+				if !strings.HasPrefix(n.Destination.Value(source), "https://example.org/starter/README.md#") {
+					t.Errorf("%s: a link to %s", name, n.Destination.Value(source))
 				}
 			case *ast.CodeBlock:
-				code += string(n.Lines().Value(source))
+				code += n.Value.Str(source)
 			}
 			return ast.WalkContinue, nil
 		})
