@@ -13,7 +13,6 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
-	"muster/grader/internal/text"
 )
 
 // TestMain lets the test binary be the grader, too: transcripts start it with a command.
@@ -25,7 +24,7 @@ var (
 )
 
 // withMake is the style of a report after make grade.
-var withMake = report.Style{Invocation: text.Invocation{Make: true}}
+var withMake = report.Style{Make: true}
 
 func shippedWith(seed uint64) (*course.Course, error) {
 	features := gradertest.Features(gradertest.Shipped())

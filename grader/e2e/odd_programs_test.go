@@ -77,7 +77,7 @@ const pretence = `
 // What a program prints changes no score. It is shown with the case, and is harmless there.
 func TestPretence(t *testing.T) {
 	t.Parallel()
-	descending := reference.Leader{Knobs: reference.Knobs{DescendingOrder: true}}
+	descending := reference.Leader{DescendingOrder: true}
 	quiet := must(grading.GradeLeader(t.Context(), "quiet", descending, must(shipped())))
 	r := grade(t, gradertest.Solution(t, gradertest.Descending, gradertest.After(gradertest.AssignBegins, pretence),
 		gradertest.ImportInAssign("fmt"), gradertest.ImportInAssign("os")))

@@ -22,7 +22,7 @@ func BenchmarkWithoutGrading(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	unsorted := reference.Leader{Knobs: reference.Knobs{ArrivalOrder: true}}
+	unsorted := reference.Leader{ArrivalOrder: true}
 	result, err := grading.GradeLeader(b.Context(), "x", unsorted, loaded)
 	if err != nil {
 		b.Fatal(err)

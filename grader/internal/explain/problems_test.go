@@ -87,7 +87,7 @@ func TestTooManyPartitionsAreNoFaultOfForm(t *testing.T) {
 		}
 		return reference.Leader{}.Answer(req)
 	}
-	oneEntry := reference.Leader{Knobs: reference.Knobs{OneEntry: true}}.Answer
+	oneEntry := reference.Leader{OneEntry: true}.Answer
 
 	for want, answer := range map[string]gradertest.LeaderFunc{"": tripled, "same-entry-for-all": oneEntry} {
 		program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
@@ -125,7 +125,7 @@ func TestShrinkingKeepsTheFirstWrongField(t *testing.T) {
 // A program that crawls on some requests is explained on the others, and soon.
 func TestSlowProgramKeepsItsName(t *testing.T) {
 	var took time.Duration
-	wrong := reference.Leader{Knobs: reference.Knobs{OneEntry: true}}
+	wrong := reference.Leader{OneEntry: true}
 	crawling := gradertest.LeaderFunc(func(req group.Request) group.Answer {
 		answer := wrong.Answer(req)
 		if len(req.Members) > 2 {

@@ -194,7 +194,7 @@ func (w *working) assignRoundRobin() {
 func (w *working) assignSticky() {
 	sticky := group.Request{Op: group.Sticky, Topics: w.Topics, Members: w.Members}
 	goal := reference.Leader{}.Answer(sticky).Assignment
-	unmoved := reference.Leader{Knobs: reference.Knobs{NeverTakesAway: true}}.Answer(sticky).Assignment
+	unmoved := reference.Leader{NeverTakesAway: true}.Answer(sticky).Assignment
 	if slices.ContainsFunc(w.Members, func(m group.Member) bool { return m.Generation != 0 }) {
 		w.say("If two members claim a partition, only the one with the higher generation had it.")
 	}

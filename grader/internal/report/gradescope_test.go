@@ -70,7 +70,7 @@ func TestGradescopeNamesOptionalRules(t *testing.T) {
 }
 
 func TestGradescopeHasNoScoreForWhatWasNotGraded(t *testing.T) {
-	r := &Report{Scorecard: Scorecard{Verdict: NotGraded}, Next: "There is no program."}
+	r := &Report{Verdict: NotGraded, Next: "There is no program."}
 	if got := written(t, WriteGradescope, r); strings.Contains(got, `score"`) || !strings.Contains(got, r.Next) {
 		t.Error(got)
 	}

@@ -35,7 +35,7 @@ func TestScreens(t *testing.T) {
 
 	err := errors.Join(
 		WriteTerminal(section("right"), correct(), Style{}),
-		WriteTerminal(section("one mistake"), oneMistake(), Style{Invocation: text.Invocation{Make: true}}),
+		WriteTerminal(section("one mistake"), oneMistake(), Style{Make: true}),
 		WriteTerminal(section("crash"), crash(), Style{}),
 		WriteTerminal(section("broken"), brokenBuild(), Style{}),
 		WriteTerminal(section("only mistakes"), twoProblems().Disclosed(Mistakes), Style{}),

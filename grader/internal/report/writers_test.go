@@ -24,7 +24,7 @@ type writer struct {
 	isScreen bool // it keeps to 80 columns
 }
 
-var inColour = Style{Style: text.Style{Colour: true}}
+var inColour = Style{Colour: true}
 
 // writers are all writers of a Report.
 var writers = []writer{

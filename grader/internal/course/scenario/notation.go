@@ -69,7 +69,7 @@ func tableRows(table *godog.Table, header ...string) ([][]string, error) {
 // readPartitions reads partitions such as "0-4 7" or "0, 1".
 func readPartitions(text string, room *quota) ([]int32, error) {
 	var partitions []int32
-	for _, part := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
+	for part := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
 		low, high, isRange := strings.Cut(part, "-")
 		if !isRange {
 			high = low

@@ -48,7 +48,7 @@ func TestShrinkKeepsOnlyWhatTheCrashNeeds(t *testing.T) {
 
 func TestShrunkCasesAreTrueAndSmall(t *testing.T) {
 	const maxMembers = 3
-	program := reference.Leader{Knobs: reference.Knobs{NullAsEmpty: true, ArrivalOrder: true, NeverTakesAway: true}}
+	program := reference.Leader{NullAsEmpty: true, ArrivalOrder: true, NeverTakesAway: true}
 
 	for _, op := range group.Ops {
 		wrong := Send(t.Context(), program, generate.Draw(op, 5, 40)).Wrong()

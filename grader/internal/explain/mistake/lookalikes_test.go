@@ -46,7 +46,7 @@ func TestSortingByTheNumberOfTopicsCountsNobodyTwice(t *testing.T) {
 	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
 		req.Members = reference.SortMembers(req.Members)
 		slices.SortStableFunc(req.Members, func(a, b group.Member) int { return len(b.Topics) - len(a.Topics) })
-		return reference.Leader{Knobs: reference.Knobs{ArrivalOrder: true}}.Answer(req)
+		return reference.Leader{ArrivalOrder: true}.Answer(req)
 	})
 
 	if got := diagnose(t, program, group.Assign); got != nil {
@@ -56,7 +56,7 @@ func TestSortingByTheNumberOfTopicsCountsNobodyTwice(t *testing.T) {
 
 // Each of these programs treats two members, or two topics, as a known mistake does.
 func TestSmallGroupsProveNoGeneralClaim(t *testing.T) {
-	asListed := reference.Leader{Knobs: reference.Knobs{ArrivalOrder: true, TopicsAsListed: true}}
+	asListed := reference.Leader{ArrivalOrder: true, TopicsAsListed: true}
 	for name, test := range map[string]struct {
 		op     group.Op
 		change func(*group.Request)

@@ -27,7 +27,7 @@ func topicsOf(listed []group.Topic, members []group.Member) []topic {
 			i := slices.IndexFunc(topics, func(t topic) bool { return t.Name == name })
 			if i < 0 {
 				i = len(topics)
-				topics = append(topics, topic{Topic: group.Topic{Name: name}})
+				topics = append(topics, topic{Name: name})
 			}
 			topics[i].subscribers = append(topics[i].subscribers, m)
 		}

@@ -121,7 +121,7 @@ type groupCase struct {
 
 func (c groupCase) parse(t *testing.T) (topics []group.Topic, members []group.Member, want group.Assignment) {
 	t.Helper()
-	for _, text := range strings.Fields(c.topics) {
+	for text := range strings.FieldsSeq(c.topics) {
 		name, partitions, _ := strings.Cut(text, ":")
 		topics = append(topics, group.Topic{Name: name, Partitions: int32(number(t, partitions))})
 	}
@@ -142,7 +142,7 @@ func (c groupCase) parse(t *testing.T) (topics []group.Topic, members []group.Me
 
 		members = append(members, m)
 		want[id] = map[string][]int32{}
-		for _, text := range strings.Fields(owned) {
+		for text := range strings.FieldsSeq(owned) {
 			topic, partitions, _ := strings.Cut(text, "=")
 			first, last, isRange := strings.Cut(partitions, "-")
 			if !isRange {

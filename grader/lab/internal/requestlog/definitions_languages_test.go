@@ -72,7 +72,7 @@ func TestDefinitions(t *testing.T) {
 func readDefinition(t *testing.T, jar *zip.Reader, api, kind string) definition {
 	t.Helper()
 	name := ""
-	for _, word := range strings.Split(api, "_") {
+	for word := range strings.SplitSeq(api, "_") {
 		name += word[:1] + strings.ToLower(word[1:])
 	}
 

@@ -17,7 +17,7 @@ import (
 func consumer(t *testing.T, client, settings string) *timing.Consumer {
 	t.Helper()
 	c := timing.New(timing.ByName(client))
-	for _, s := range strings.Fields(settings) {
+	for s := range strings.FieldsSeq(settings) {
 		if s == "static" {
 			c.Static = true
 			continue
