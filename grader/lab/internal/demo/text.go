@@ -102,7 +102,11 @@ func (dm *demo) describe(settled bool) error {
 	}
 	if settled {
 		last := t.Outcomes[len(t.Outcomes)-1]
-		screen.Wrap("  partitions: ", fmt.Sprintf("%d stopped, %d moved", last.Stopped, last.Moved))
+		cost := fmt.Sprintf("%d stopped, %d moved", last.Stopped, last.Moved)
+		if last.Wrong {
+			cost += ", but these figures rest on a wrong assignment"
+		}
+		screen.Wrap("  partitions: ", cost)
 	}
 	return screen.Print(dm.Out)
 }

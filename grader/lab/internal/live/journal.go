@@ -99,17 +99,24 @@ func (j *journal) AddOutcome(a Action) {
 }
 
 // updateOutcome extends the last outcome to the present and recalculates its cost. It does nothing
-// if that outcome has settled.
+// if that outcome has settled and is not Wrong.
 func (j *journal) updateOutcome() {
-	now := j.now()
-	if j.timeline.IsSettled() {
+	t, now := &j.timeline, j.now()
+	if len(t.Outcomes) == 0 {
 		return
 	}
 
-	last := &j.timeline.Outcomes[len(j.timeline.Outcomes)-1]
-	*last = Outcome{Action: last.Action, Title: last.Title, At: last.At, Until: now}
-	for _, p := range j.timeline.Partitions {
-		last.addCost(p.Changes)
+	last := &t.Outcomes[len(t.Outcomes)-1]
+	last.Wrong = t.isWrongSince(last.At)
+	if !last.Settled {
+		last.Until = now
+	} else if !last.Wrong {
+		return
+	}
+
+	last.Stopped, last.Moved, last.Unread = 0, 0, 0
+	for _, p := range t.Partitions {
+		last.addCost(p.Changes, now)
 	}
 }
 

@@ -84,10 +84,71 @@ func TestCost(t *testing.T) {
 	}
 
 	for name, test := range tests {
-		got := Outcome{At: 10, Until: 20}
-		got.addCost(test.changes)
-		if diff := cmp.Diff(test.want, got, cmpopts.IgnoreFields(Outcome{}, "At", "Until")); diff != "" {
+		got := Outcome{At: 10}
+		got.addCost(test.changes, 20)
+		if diff := cmp.Diff(test.want, got, cmpopts.IgnoreFields(Outcome{}, "At")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
+	}
+}
+
+// soloGroup writes the journal of a group in which only A reads, and whose topic has two partitions.
+type soloGroup struct {
+	*journal
+	second int
+}
+
+func newSoloGroup() *soloGroup {
+	g := &soloGroup{}
+	g.journal = newJournal(func() time.Duration { return time.Duration(g.second) * time.Second })
+	g.AddPartitions(group.Topic{Name: "t", Partitions: 2}, "t")
+	g.AddOutcome(Action{Kind: Add, Member: "A"})
+	g.AddAction(Add, ConsumerConfig{Name: "A", Topics: []string{"t"}})
+	return g
+}
+
+// rebalance records that A revokes its partitions at the given second, and gets its share a second later.
+func (g *soloGroup) rebalance(second int, problems []string, share ...int32) {
+	g.second = second
+	g.AddEvent(Event{Kind: Revoked, Member: "A", Owned: Partitions{}})
+	g.AddEvent(Event{Kind: Leads, Member: "A", Text: "leads", Answer: &Decision{Problems: problems}})
+
+	g.second++
+	g.AddEvent(Event{Kind: Assigned, Member: "A", Owned: Partitions{"t": share}})
+	g.updateOutcome()
+	g.timeline.Outcomes[len(g.timeline.Outcomes)-1].Settled = true
+}
+
+// act begins an action at the given second, with the rebalance that it causes.
+func (g *soloGroup) act(second int, problems []string, share ...int32) {
+	g.second = second
+	g.AddOutcome(Action{})
+	g.rebalance(second, problems, share...)
+}
+
+func TestOutcomesOfWrongAssignments(t *testing.T) {
+	wrong := []string{"a partition has no owner"}
+	g := newSoloGroup()
+	g.rebalance(0, nil, 0, 1)
+	g.act(10, wrong)
+	g.act(20, nil, 0, 1)
+	g.act(30, wrong, 0)
+	g.rebalance(35, nil, 0, 1) // The program is repaired.
+	g.act(40, nil, 0, 1)
+	g.rebalance(45, nil, 0, 1) // The action has had its effect, and is not the cause of this.
+	g.act(50, wrong, 0)
+	g.second = 100
+
+	want := []Outcome{
+		{At: 0, Until: 1, Unread: 2},
+		{At: 10, Until: 11, Wrong: true, Stopped: 2, Unread: 10 + 10},
+		{At: 20, Until: 21, Wrong: true, Unread: 2}, // Nothing stops, only because nothing was read.
+		{At: 30, Until: 31, Wrong: true, Stopped: 2, Unread: 2 + 6},
+		{At: 40, Until: 41, Stopped: 2, Unread: 2},
+		{At: 50, Until: 51, Wrong: true, Stopped: 2, Unread: 1 + 50},
+	}
+	ignored := cmpopts.IgnoreFields(Outcome{}, "Action", "Title", "Settled")
+	if diff := cmp.Diff(want, g.Timeline().Outcomes, ignored, cmpopts.EquateApprox(0, 0.001)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -18,13 +18,18 @@ type Timeline struct {
 }
 
 // Outcome is an action and the disruption that it caused. The disruption is measured from the
-// action until the group settles or the next action begins.
+// action until the group settles or the next action begins, at the time Until.
 type Outcome struct {
 	Action  Action  `json:"action"`
 	Title   string  `json:"title"`
 	At      float64 `json:"at"`
 	Until   float64 `json:"until"`
 	Settled bool    `json:"settled"`
+
+	// Wrong is true if the figures below rest on a wrong or missing assignment: the one from which
+	// the action began, or one made since. A group can settle on such an assignment while nobody
+	// reads, so these figures are measured beyond Until, up to the next action.
+	Wrong bool `json:"wrong"`
 
 	Stopped int     `json:"stopped"` // Stopped counts the partitions that lost their reader.
 	Moved   int     `json:"moved"`   // Moved counts the partitions that ended up with another reader.
@@ -131,6 +136,21 @@ func (t *Timeline) LastDecision() *Decision {
 	return nil
 }
 
+// isWrongSince reports whether the leader's decision in force at the given time, or a later one,
+// has a problem.
+func (t *Timeline) isWrongSince(at float64) bool {
+	for _, e := range slices.Backward(t.Events) {
+		switch {
+		case e.Answer == nil:
+		case len(e.Answer.Problems) > 0:
+			return true
+		case e.At < at:
+			return false
+		}
+	}
+	return false
+}
+
 // topics returns the topics, in the order of their lanes.
 func (t *Timeline) topics() []group.Topic {
 	var topics []group.Topic
@@ -144,15 +164,15 @@ func (t *Timeline) topics() []group.Topic {
 }
 
 // addCost adds one partition's contribution to Stopped, Moved and Unread, given the changes of its
-// readers.
-func (o *Outcome) addCost(changes []ReaderChange) {
+// readers up to the present.
+func (o *Outcome) addCost(changes []ReaderChange, now float64) {
 	// before and after are the partition's latest non-empty sets of readers, as of the action and as
-	// of o.Until.
+	// of now.
 	var before, after []string
 	stopped := false
 
 	for i, c := range changes {
-		if c.At >= o.Until {
+		if c.At >= now {
 			break
 		}
 		if len(c.Readers) > 0 {
@@ -163,7 +183,7 @@ func (o *Outcome) addCost(changes []ReaderChange) {
 			continue
 		}
 
-		end := o.Until
+		end := now
 		if i+1 < len(changes) {
 			end = min(end, changes[i+1].At)
 		}

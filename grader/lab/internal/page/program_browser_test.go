@@ -4,6 +4,7 @@ package page
 
 import (
 	"context"
+	"fmt"
 	"sync/atomic"
 	"testing"
 
@@ -143,4 +144,45 @@ func TestBrowserComparisonNamesWhoLed(t *testing.T) {
 
 	b.click(".again")
 	b.await(headings, "^partly your program;your program$")
+}
+
+// The program crashes once B has joined. With range, the owners should be AAAAAA, AAABBB, AABBCC, AAABBB and AAAAAA.
+func TestBrowserComparisonMarksCrashes(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, &buggyLeader{})
+	b.click("[name=guesses]")
+	b.click("[name=program]")
+	b.awaitState("now.settings.useProgram == false")
+	for i, button := range []string{".main", ".main", ".main", "[aria-label='Stop C']", "[aria-label='Stop B']"} {
+		b.ask(button, i+1)
+	}
+	b.ask("[aria-label='Restart A']", 6)
+	b.click("[name=program]")
+
+	const seconds = `[\d.]+`
+	for i, want := range []string{
+		"0;0;" + seconds + ";0;0;" + seconds,
+		"6;3;" + seconds + ";6✗;0✗;" + seconds + "✗",
+		"6;3;" + seconds + ";0✗;0✗;" + seconds + "✗",
+		"6;3;" + seconds + ";0✗;0✗;" + seconds + "✗",
+		"6;3;" + seconds + ";0✗;0✗;" + seconds + "✗", // This answer is correct, but nobody has read before it.
+		"6;0;" + seconds + ";6;0;" + seconds,
+	} {
+		b.await(fmt.Sprintf("#compare tbody tr:nth-child(%d) td", i+1), "^"+want+"$")
+	}
+	b.await("#compare tfoot td", "^6;0;"+seconds+";6;0;"+seconds+";A has 6;A has 6$")
+	b.await("#compare caption p", "^✗ Your program gave no assignment or a wrong one[^;]* in neither sum.$")
+}
+
+// The program gives nothing to B, so nothing moves. It is marked in whichever run it leads.
+func TestBrowserComparisonMarksWrongAnswers(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, &wrongLeader{})
+	b.click("[name=guesses]")
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.click("[name=program]")
+
+	b.await("#compare tbody tr:nth-child(2) td", `^6✗;0✗;[\d.]+✗;6;3;[\d.]+$`)
+	b.await("#compare tfoot td", "^;;A has 6, B has none ✗;A has 3, B has 3$")
 }

@@ -2,8 +2,14 @@
 import { html } from "./lit-html.js";
 import { post } from "./page.js";
 import { actionLane, partitionLane, tickLane } from "./picture.js";
-import { decisions, isByProgram, isClean } from "./timeline.js";
+import { decisions, flaw, isByProgram, lastBefore } from "./timeline.js";
 import { assignorName, shares } from "./words.js";
+
+// FOOTNOTES explain the signs on those figures of the comparison that have a flaw.
+const FOOTNOTES = {
+  wrong: { sign: "✗", text: "Your program gave no assignment or a wrong one, here or just before" },
+  unsettled: { sign: "*", text: "The group had not settled" },
+};
 
 function start(form, replay) {
   const settings = {
@@ -68,51 +74,62 @@ export function runName(run, other) {
 }
 
 // costCells returns three table cells with the totals of the given outcomes: partitions stopped,
-// partitions moved and seconds unread. Figures that are not clean get a star.
-function costCells(outcomes, areClean) {
+// partitions moved and seconds unread. kind is the flaw of those outcomes, or "".
+function costCells(outcomes, kind) {
   if (!outcomes.length) return html`<td class="first" colspan="3"></td>`;
 
   const sum = (field) => outcomes.reduce((total, outcome) => total + outcome[field], 0);
-  const [kind, star] = areClean ? ["", ""] : ["unsettled", "*"];
-  return html`<td class="first ${kind}">${sum("stopped")}${star}</td>
-    <td class=${kind}>${sum("moved")}${star}</td>
-    <td class=${kind}>${sum("unread").toFixed(1)}${star}</td>`;
+  const sign = FOOTNOTES[kind]?.sign ?? "";
+  const style = kind && `flaw-${kind}`;
+  return html`<td class="first ${style}">${sum("stopped")}${sign}</td>
+    <td class=${style}>${sum("moved")}${sign}</td>
+    <td class=${style}>${sum("unread").toFixed(1)}${sign}</td>`;
 }
 
-// costTable compares the cost of each action in the two runs. The sums have only the actions that are
-// clean in both. They also leave out the actions up to the first member's join. Most of that join's cost
+// sharesCell returns a table cell with the members' shares after an action. A wrong assignment can
+// look more even than the correct one, so it gets its sign here too.
+function sharesCell({ timeline }, i) {
+  const outcome = timeline.outcomes[i];
+  if (!outcome?.settled) return html`<td class="first" colspan="3"></td>`;
+
+  const text = shares(timeline, outcome.until);
+  return text && lastBefore(decisions(timeline), outcome.until)?.answer.problems.length
+    ? html`<td class="first flaw-wrong" colspan="3">${text} ${FOOTNOTES.wrong.sign}</td>`
+    : html`<td class="first" colspan="3">${text}</td>`;
+}
+
+// costTable compares the cost of each action in the two runs. The sums have only the actions that have
+// a flaw in neither. They also leave out the actions up to the first member's join. Most of that join's cost
 // is the initial delay of a new group, which exists only in the classic protocol.
 export function costTable({ before, now }) {
   const runs = [before, now];
   const { outcomes } = before.timeline;
   const skipped = outcomes.findIndex(({ action }) => action.kind === "add") + 1;
-  const summed = [...outcomes.keys()].filter((i) => i >= skipped && runs.every((run) => isClean(run, i)));
-  const hasStar = runs.some((run) => run.timeline.outcomes.slice(0, outcomes.length).some((o) => !o.settled));
+  const summed = [...outcomes.keys()].filter((i) => i >= skipped && runs.every((run) => !flaw(run, i)));
+  const flaws = runs.flatMap((run) => run.timeline.outcomes.slice(0, outcomes.length).map((_, i) => flaw(run, i)));
+  const footnotes = Object.entries(FOOTNOTES)
+    .filter(([kind]) => flaws.includes(kind))
+    .map(([, { sign, text }]) => html`<p>${sign} ${text}, so this row is in neither sum.</p>`);
 
-  const row = (title, indices) => html`<tr>
+  const row = (title, indices, flawOf) => html`<tr>
     <th scope="row">${title}</th>
-    ${runs.map((run) => costCells(
-      run.timeline.outcomes.filter((_, i) => indices.includes(i)), indices.every((i) => isClean(run, i))))}
+    ${runs.map((run) => costCells(run.timeline.outcomes.filter((_, i) => indices.includes(i)), flawOf(run)))}
   </tr>`;
   const heading = (when, run, other) => html`<th class="first" colspan="3">${when}:
     <strong>${differences(run, other).join(", ") || assignorName(run.settings.assignor)}</strong></th>`;
   const columns = html`<th class="first">stop</th><th>move</th><th>unread</th>`;
-  const lastShares = ({ timeline }) => {
-    const last = timeline.outcomes[outcomes.length - 1];
-    return html`<td class="first" colspan="3">${last?.settled ? shares(timeline, last.until) : ""}</td>`;
-  };
 
   return html`<section class="card costs" aria-label="Comparison" tabindex="0"><table id="compare">
     <caption>Partitions that stop and move, and the sum of their seconds unread. Here a revoke
-      takes 1 s. ${hasStar ? "* The group had not settled, so this row is in neither sum." : ""}</caption>
+      takes 1 s. ${footnotes}</caption>
     <thead>
       <tr><td></td>${heading("Before", before, now)}${heading("Now", now, before)}</tr>
       <tr><td></td>${columns}${columns}</tr>
     </thead>
-    <tbody>${outcomes.map((outcome, i) => row(`${i + 1} ${outcome.title}`, [i]))}</tbody>
+    <tbody>${outcomes.map((outcome, i) => row(`${i + 1} ${outcome.title}`, [i], (run) => flaw(run, i)))}</tbody>
     <tfoot>
-      ${row(`sum from no. ${skipped + 1}`, summed)}
-      <tr class="shares"><th scope="row">shares</th>${runs.map(lastShares)}</tr>
+      ${row(`sum from no. ${skipped + 1}`, summed, () => "")}
+      <tr class="shares"><th scope="row">shares</th>${runs.map((run) => sharesCell(run, outcomes.length - 1))}</tr>
     </tfoot>
   </table></section>`;
 }

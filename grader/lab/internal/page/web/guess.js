@@ -2,10 +2,16 @@
 // many move. Unlike a partition's new owner, both numbers can be worked out for every assignor.
 import { html } from "./lit-html.js";
 import { page, post, update } from "./page.js";
-import { activeAfter, decisions, finalOutcome, isClean, isSameAction } from "./timeline.js";
+import { activeAfter, finalOutcome, flaw, isSameAction } from "./timeline.js";
 import { whyStopped } from "./words.js";
 
 const VERBS = { add: "joins", stop: "is stopped", kill: "is killed" };
+
+// NOT_JUDGED says for each flaw of an outcome why a guess cannot be compared with it.
+const NOT_JUDGED = {
+  unsettled: "the group had not settled between this action and another",
+  wrong: "your program's assignment is not Kafka's",
+};
 
 const title = ({ member, kind }) => `${member} ${VERBS[kind]}`;
 
@@ -70,17 +76,9 @@ function verdict(run, guess, explained) {
   const outcome = finalOutcome(timeline, guess);
   if (!outcome) return "Watch the lanes until the group has settled.";
 
-  const notJudged = (reason) =>
-    `${outcome.stopped} stopped and ${outcome.moved} moved, but ${reason}, so your guess is not judged.`;
-  if (!isClean(run, timeline.outcomes.indexOf(outcome))) {
-    return notJudged("the group had not settled between this action and another");
-  }
-
-  // What moves also depends on the last assignment before the action, so check that one too.
-  const past = decisions(timeline).filter(({ at }) => at <= outcome.until);
-  const first = Math.max(0, past.findLastIndex(({ at }) => at < outcome.at));
-  if (past.slice(first).some(({ answer }) => answer.problems.length)) {
-    return notJudged("your program's assignment is not Kafka's");
+  const reason = NOT_JUDGED[flaw(run, timeline.outcomes.indexOf(outcome))];
+  if (reason) {
+    return `${outcome.stopped} stopped and ${outcome.moved} moved, but ${reason}, so your guess is not judged.`;
   }
 
   const judge = (field) => {

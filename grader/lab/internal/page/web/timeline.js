@@ -36,9 +36,12 @@ export function finalOutcome({ outcomes }, { action, repeats }) {
   return outcome?.settled || outcome !== outcomes.at(-1) ? outcome : undefined;
 }
 
-// isClean reports whether the figures of an action are its own: the group had settled before it, and has after it.
-export const isClean = ({ timeline: { outcomes } }, i) =>
-  outcomes[i]?.settled && (i === 0 || outcomes[i - 1].settled);
+// flaw says why the figures of an action are not the cost of that action with its assignor: they rest on a
+// "wrong" assignment, or the group was "unsettled" before or after the action. Otherwise it returns "".
+export function flaw({ timeline: { outcomes } }, i) {
+  if (outcomes[i]?.wrong) return "wrong";
+  return outcomes[i]?.settled && (i === 0 || outcomes[i - 1].settled) ? "" : "unsettled";
+}
 
 // spans returns the changes with two added fields, from and to: the period until the next change.
 export function spans(changes, end) {
