@@ -4,26 +4,32 @@ import { page, update } from "./page.js";
 import { seconds } from "./timeline.js";
 
 const PORTION = 20; // The list grows by this many requests, which is enough for a rebalance of three members.
-const NONE = { requests: [], older: 0, leadersJoin: null }; // See the type requestList in requests.go.
+const FETCH_TIMEOUT_MS = 30_000; // After this time a fetch counts as lost, and no longer holds up the next one.
 
-let loaded = NONE;
+// loaded is the latest response (see the type requestList in requests.go), with what it was asked for.
+let loaded = null;
+let isLoading = false;
 let count = PORTION;
-let query = ""; // query is the URL of the latest fetch.
 let expanded = null; // expanded identifies the request whose content is shown, by its time.
 
 // load fetches the requests up to the given time. While the page follows the present, it fetches
-// once a second.
+// once a second. Only one fetch runs at a time, and every response is shown. Drawing it calls load again,
+// so on a slow connection the list skips ahead to what is wanted by then.
 async function load(time) {
-  const at = page.time ?? Math.ceil(time);
-  const wanted = `requests?at=${at}&count=${count}&member=${page.member}&run=${page.state.now.id}`;
-  if (wanted === query) return;
-  query = wanted;
+  const { member } = page;
+  const runID = page.state.now.id;
+  const query = `requests?at=${page.time ?? Math.ceil(time)}&count=${count}&member=${member}&run=${runID}`;
+  if (isLoading || query === loaded?.query) return;
 
-  const found = await fetch(wanted).then((response) => response.json()).catch(() => NONE);
-  if (wanted === query) {
-    loaded = found;
-    page.draw();
-  }
+  isLoading = true;
+  const list = await fetch(query, { signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) })
+    .then((response) => response.json())
+    .catch(() => null);
+  isLoading = false;
+  if (!list) return; // The server's next update leads to another try.
+
+  loaded = { ...list, query, runID, member, time };
+  page.draw();
 }
 
 function bytes({ name, member, fields }) {
@@ -57,27 +63,30 @@ function showOlder() {
   page.draw();
 }
 
-function heading(time) {
+// heading describes the list that is loaded, which may be older than what the user has chosen.
+function heading({ member, time }) {
   const where = page.state.now.settings.assignor === "consumer"
     ? "CONSUMER_GROUP_HEARTBEAT carries the subscription and the assignment."
     : "JOIN_GROUP has the bytes that a leader decodes.";
   const showAll = html`<button class="quiet" id="everybody" @click=${() => update({ member: "" })}>
     Show all members</button>`;
 
-  return html`<p class="soft" id="whose">Sent by ${page.member || "all members"} until ${seconds(time)}, the newest
+  return html`<p class="soft" id="whose">Sent by ${member || "all members"} until ${seconds(time)}, the newest
     first, with the time of the response. Repeated routine ones are left out. ${where}</p>
-    ${page.member ? showAll : nothing}`;
+    ${member ? showAll : nothing}`;
 }
 
 export function requests(time) {
   load(time);
+  if (loaded?.runID !== page.state.now.id) return html`<p class="soft">The requests are being loaded.</p>`;
+
   const { requests: shown, older, leadersJoin } = loaded;
   const leader = (request) => html`<p class="soft">The leader's last JOIN_GROUP:</p>
     <ol class="calls" id="leader">${entry(request)}</ol><p class="soft">The list:</p>`;
   const cut = html`<p id="cut">The list is cut here, and has ${older} more.
     <button class="quiet" @click=${showOlder}>Show older requests</button></p>`;
 
-  return html`${heading(time)}
+  return html`${heading(loaded)}
     ${leadersJoin ? leader(leadersJoin) : nothing}
     <ol class="calls" id="requests">${shown.map(entry)}</ol>
     ${older ? cut : nothing}`;
