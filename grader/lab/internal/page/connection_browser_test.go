@@ -88,3 +88,29 @@ func TestBrowserRequestsAfterAFailure(t *testing.T) {
 	b.run(`void import("./page.js").then(({ update }) => update({ tab: "Requests", time: 1000 }))`)
 	b.await("#requests strong", "member-A JOIN_GROUP")
 }
+
+// The first try of an action is refused. The second one arrives, but the tab is reloaded before it learns that.
+func TestBrowserGuessWithoutAResponse(t *testing.T) {
+	t.Parallel()
+	var commands atomic.Int32
+	b := openTabThrough(t, "do", func(w http.ResponseWriter, r *http.Request, lab http.Handler) {
+		switch commands.Add(1) {
+		case 1:
+			lab.ServeHTTP(w, r)
+		case 2:
+			http.Error(w, "not now", http.StatusBadRequest)
+		default:
+			lab.ServeHTTP(w, r)
+			<-r.Context().Done()
+		}
+	})
+	b.ask(".main", 1)
+	b.settle(1)
+	b.click(".main")
+	b.guess("1", "1")
+	b.await("#verdicts, [role=alert]", "^;Not possible: not now$")
+
+	b.askWithGuess(".main", 2, "6", "2")
+	gradertest.Open(t, b.ctx, b.url, desktopWidth)
+	b.await("#verdicts p", `^B joins: 6 stopped \(correct\) and 3 moved \(you said 2\)[^;]*$`)
+}

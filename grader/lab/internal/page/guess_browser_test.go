@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/lab/internal/live"
@@ -124,4 +125,26 @@ func TestBrowserGuessBeforeAMistake(t *testing.T) {
 	close(program.release)
 	b.await("#verdicts p", `^([BC] joins: 6 stopped \(correct\) and 3 moved \(correct\)[^;]*;){2}`+
 		`D joins: .*not judged\.$`)
+}
+
+func TestBrowserGuessesOutliveAReload(t *testing.T) {
+	t.Parallel()
+	program := slowLeader{release: make(chan struct{})}
+	b := openTab(t, program)
+	b.choose("session", "45000")
+	b.awaitState("now.settings.sessionTimeoutMs == 45000")
+
+	b.ask(".main", 1)
+	b.askWithGuess(".main", 2, "6", "1")
+	b.askWithGuess(".main", 3, "2", "3")
+	gradertest.Open(t, b.ctx, b.url, desktopWidth)
+	b.await("#verdicts p", "^B joins: Watch the lanes [^;]*;C joins: Watch the lanes [^;]*$")
+
+	close(program.release)
+	b.await("#verdicts p", `^B joins: 6 stopped \(correct\) and 3 moved \(you said 1\)[^;]*;`+
+		`C joins: 6 stopped \(you said 2\) and 3 moved \(correct\)\.$`)
+
+	b.ask("[aria-label='Restart A']", 4) // What this action clears stays cleared.
+	gradertest.Open(t, b.ctx, b.url, desktopWidth)
+	b.await("#summary, #verdicts", "^[^;]+;$")
 }

@@ -1,7 +1,7 @@
 // Before a member joins or leaves, the page asks the user to guess how many partitions stop and how
 // many move. Unlike a partition's new owner, both numbers can be worked out for every assignor.
 import { html } from "./lit-html.js";
-import { page, post, update } from "./page.js";
+import { page, post, setGuesses, update } from "./page.js";
 import { activeAfter, finalOutcome, flaw, isSameAction } from "./timeline.js";
 import { whyStopped } from "./words.js";
 
@@ -38,21 +38,29 @@ function closeQuestion() {
   button.focus();
 }
 
+const countRepeats = ({ actions }, action) => actions.filter((other) => isSameAction(other, action)).length;
+
+const isSameQuestion = (a, b) => a.runID === b.runID && a.repeats === b.repeats && isSameAction(a.action, b.action);
+
 // submit performs the action and stores the guess. An empty field counts as no guess. A member can be
 // stopped more than once, so the guess also notes how many such actions its run has had before.
-async function submit(event) {
+//
+// A reload can cut off the server's response, so submit does not wait for it. If the action never
+// arrives, its guess is not shown, and the next try replaces that guess.
+function submit(event) {
   event.preventDefault();
   const { action } = page.question;
-  const { id, actions } = page.state.now;
+  const { now } = page.state;
   const guess = {
     ...Object.fromEntries(new FormData(event.target)),
     action,
-    runID: id,
-    repeats: actions.filter((earlier) => isSameAction(earlier, action)).length,
+    runID: now.id,
+    repeats: countRepeats(now, action),
   };
 
   closeQuestion();
-  if (await post("do", action)) update({ guesses: [...page.guesses, guess] });
+  post("do", action);
+  setGuesses([...page.guesses.filter((other) => !isSameQuestion(other, guess)), guess]);
 }
 
 export function questionForm({ action }) {
@@ -94,12 +102,12 @@ function verdict(run, guess, explained) {
   return `${figures} ${why}`;
 }
 
-// verdicts returns a line for each guess. The run before a replay plays on to its end, so its guesses
-// are judged too.
+// verdicts returns a line for each guess whose action has arrived. The run before a replay plays on to
+// its end, so its guesses are judged too.
 export function verdicts({ now, before }) {
   const explained = new Set();
   const lines = (run, when) => page.guesses
-    .filter(({ runID }) => runID === run?.id)
+    .filter(({ runID, action, repeats }) => runID === run?.id && repeats < countRepeats(run, action))
     .map((guess) => html`<p>${when}${title(guess.action)}: <strong>${verdict(run, guess, explained)}</strong></p>`);
 
   return html`<div role="status" id="verdicts">${lines(before, "Before, ")}${lines(now, "")}</div>`;

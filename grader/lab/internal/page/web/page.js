@@ -1,7 +1,10 @@
 // This module holds the state of the browser tab, and communicates with the server.
 import { finalOutcome } from "./timeline.js";
 
-const NO_GUESSES = "noGuesses"; // This item of the tab's storage outlives a reload.
+// These items of the tab's storage outlive a reload.
+const NO_GUESSES = "noGuesses";
+const GUESSES = "guesses";
+
 const FORBIDDEN = 403;
 
 export const page = {
@@ -9,7 +12,7 @@ export const page = {
   time: null, // time is the selected moment. If it is null, the page follows the present.
   asksFirst: !sessionStorage.getItem(NO_GUESSES), // asksFirst is true if the page asks for a guess before an action.
   question: null,
-  guesses: [], // guesses are those whose verdicts the page shows. See submit in guess.js.
+  guesses: JSON.parse(sessionStorage.getItem(GUESSES)) ?? [], // guesses are made by submit in guess.js.
   tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
   member: "", // member is the one whose requests the log shows. If it is "", the log shows everybody's.
   refusal: "", // refusal is why the server has refused the last command. It goes when the group moves on.
@@ -26,6 +29,11 @@ export function update(changes) {
 export function setAsksFirst(asksFirst) {
   sessionStorage.setItem(NO_GUESSES, asksFirst ? "" : "yes");
   update({ asksFirst });
+}
+
+export function setGuesses(guesses) {
+  sessionStorage.setItem(GUESSES, JSON.stringify(guesses));
+  update({ guesses });
 }
 
 // explainOutage finds out why the lab does not answer. A lab that was started again on the same port
@@ -45,18 +53,16 @@ function awaitsVerdict(guess) {
   return Boolean(run) && !finalOutcome(run.timeline, guess);
 }
 
-// post sends a command to the server, and reports whether the server has accepted it. If not, the
-// page shows the reason. A command clears the guesses, unless one of them still awaits its verdict.
+// post sends a command to the server. If the server refuses it, the page shows the reason. A command
+// clears the guesses, unless one of them still awaits its verdict.
 export async function post(path, body) {
-  const guesses = page.guesses.some(awaitsVerdict) ? page.guesses : [];
-  update({ time: null, question: null, refusal: "", guesses });
+  if (!page.guesses.some(awaitsVerdict)) setGuesses([]);
+  update({ time: null, question: null, refusal: "" });
   try {
     const response = await fetch(path, { method: "POST", body: JSON.stringify(body) });
     if (!response.ok) update({ refusal: await response.text() });
-    return response.ok;
   } catch {
     explainOutage();
-    return false;
   }
 }
 
