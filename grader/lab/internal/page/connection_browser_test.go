@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -113,4 +114,56 @@ func TestBrowserGuessWithoutAResponse(t *testing.T) {
 	b.askWithGuess(".main", 2, "6", "2")
 	gradertest.Open(t, b.ctx, b.url, desktopWidth)
 	b.await("#verdicts p", `^B joins: 6 stopped \(correct\) and 3 moved \(you said 2\)[^;]*$`)
+}
+
+const (
+	alertAndButtons = "[role=alert], button"
+	noAnswer        = `^The lab does not answer\. [^;]*$`
+)
+
+// suspendable is a response that stands still while its lock is held, as that of a suspended lab does.
+type suspendable struct {
+	http.ResponseWriter
+	suspended *sync.Mutex
+}
+
+func (s suspendable) FlushError() error {
+	s.suspended.Lock()
+	defer s.suspended.Unlock()
+	return http.NewResponseController(s.ResponseWriter).Flush()
+}
+
+func TestBrowserSuspendedLab(t *testing.T) {
+	t.Parallel()
+	var suspended sync.Mutex
+	b := openTabThrough(t, "events", func(w http.ResponseWriter, r *http.Request, lab http.Handler) {
+		lab.ServeHTTP(suspendable{ResponseWriter: w, suspended: &suspended}, r)
+	})
+	b.ask(".main", 1)
+	b.settle(1)
+
+	suspended.Lock()
+	resume := sync.OnceFunc(suspended.Unlock)
+	defer resume()
+	b.await(alertAndButtons, noAnswer)
+
+	resume()
+	b.await("[role=alert], #summary", `^Every partition is read\. A has 6\.$`)
+	b.askWithGuess(".main", 2, "6", "3")
+}
+
+// The first connection never brings an update, and never ends.
+func TestBrowserDeadConnection(t *testing.T) {
+	t.Parallel()
+	var isLater atomic.Bool
+	b := openTabThrough(t, "events", func(w http.ResponseWriter, r *http.Request, lab http.Handler) {
+		if isLater.Load() {
+			lab.ServeHTTP(w, r)
+		}
+		<-r.Context().Done()
+	})
+	b.await(alertAndButtons, noAnswer)
+
+	isLater.Store(true)
+	b.await("[role=alert], #summary", "^Nobody is in the group")
 }

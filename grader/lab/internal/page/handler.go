@@ -18,6 +18,7 @@ import (
 
 const (
 	// updateInterval is how often the server sends the state, which is often enough for smooth motion.
+	// It does so even if nothing has changed, since web/page.js takes silence for an outage.
 	updateInterval = 250 * time.Millisecond
 
 	securityPolicy = "default-src 'self'; img-src data:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'"

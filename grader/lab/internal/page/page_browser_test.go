@@ -305,10 +305,12 @@ func (b tab) show(s state) {
 		b.t.Fatal(err)
 	}
 
-	b.run(fmt.Sprintf(`void import("./page.js").then(({ connect, update }) => {
-		window.EventSource = class { close() {} };
+	b.run(fmt.Sprintf(`void import("./page.js").then(({ connect }) => {
+		window.EventSource = class {
+			timer = setInterval(() => this.onmessage({ data: JSON.stringify(%s) }), 100);
+			close() { clearInterval(this.timer) }
+		};
 		connect();
-		update({ state: %s });
 	})`, data))
 	b.await("#program", s.Program.Text)
 }

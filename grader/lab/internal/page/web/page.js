@@ -6,6 +6,10 @@ const NO_GUESSES = "noGuesses";
 const GUESSES = "guesses";
 
 const FORBIDDEN = 403;
+const SILENCE_MS = 4000; // The lab sends four updates a second, so this is no ordinary delay.
+const RECONNECT_MS = 10_000; // A silent connection gets this much more time, since it may only be slow.
+const SILENT = "The lab does not answer. If you have suspended it with Ctrl+Z, type fg in its terminal. " +
+  "This page comes back when the lab answers.";
 
 export const page = {
   state: null, // state is the server's latest message (see the type state in server.go).
@@ -40,6 +44,8 @@ export function setGuesses(guesses) {
 // refuses this tab's token, with advice of its own.
 async function explainOutage() {
   const response = await fetch(".").catch(() => null);
+  if (response?.ok) return; // The lab is back.
+
   const outage = response?.status === FORBIDDEN
     ? `The lab has been started again, and has a new address. ${await response.text()}`
     : "The lab has ended, or this tab cannot reach it. Start it again in your terminal, " +
@@ -72,7 +78,21 @@ const progress = ({ now, toPlay }) => {
   return [now.id, outcomes.length, outcomes.at(-1)?.settled, toPlay].join();
 };
 
+let watchdog = null;
+
+// expectUpdate restarts the watchdog timer. A suspended lab keeps its connections open, so the browser
+// reports no error, and only the silence shows that the page is out of date. If the silence lasts, the
+// connection itself may be dead, and the tab opens a new one.
+function expectUpdate() {
+  clearTimeout(watchdog);
+  watchdog = setTimeout(() => {
+    update({ outage: page.outage || SILENT });
+    watchdog = setTimeout(connect, RECONNECT_MS);
+  }, SILENCE_MS);
+}
+
 function receive(message) {
+  expectUpdate();
   const state = JSON.parse(message.data);
   const changes = { state, outage: "" };
   if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, member: "" });
@@ -86,8 +106,10 @@ let events = null;
 // just six connections to one server, and hidden tabs would use them up.
 export function connect() {
   events?.close();
+  clearTimeout(watchdog);
   if (document.hidden) return;
 
+  expectUpdate();
   events = new EventSource("events");
   events.onmessage = receive;
   events.onerror = explainOutage;
