@@ -316,7 +316,7 @@ func TestMistakes(t *testing.T) {
 			program: withKnobs(reference.Knobs{RangeEnd: reference.ClosedInside}),
 			want: []string{
 				"orders 4: read by A (consumer-2) and B (consumer-10) instead of A (consumer-2)",
-				"moved, but these figures rest on a wrong assignment",
+				"partitions: 7 stopped, 5 moved, but these figures rest on a wrong assignment",
 				"your program's answer was not that of Kafka's range assignor",
 			},
 		},
