@@ -37,6 +37,7 @@ func (b tab) choose(name, value string) {
 	b.t.Helper()
 	const script = `(field => { field.value = %q; field.dispatchEvent(new Event("change", { bubbles: true })) })
 		(document.querySelector("[name=%s]"))`
+	b.do(chromedp.WaitVisible(chromedp.CSS("[name=" + name + "]")))
 	b.run(fmt.Sprintf(script, value, name))
 }
 
