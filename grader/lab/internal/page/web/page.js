@@ -1,15 +1,22 @@
 // This module holds the state of the browser tab, and communicates with the server.
 import { finalOutcome } from "./timeline.js";
 
-const NO_GUESSES = "noGuesses"; // This item of the tab's storage outlives a reload.
+// These items of the tab's storage outlive a reload.
+const NO_GUESSES = "noGuesses";
+const GUESSES = "guesses";
+
 const FORBIDDEN = 403;
+const SILENCE_MS = 4000; // The lab sends four updates a second, so this is no ordinary delay.
+const RECONNECT_MS = 10_000; // A silent connection gets this much more time, since it may only be slow.
+const SILENT = "The lab does not answer. If you have suspended it with Ctrl+Z, type fg in its terminal. " +
+  "This page comes back when the lab answers.";
 
 export const page = {
   state: null, // state is the server's latest message (see the type state in server.go).
   time: null, // time is the selected moment. If it is null, the page follows the present.
   asksFirst: !sessionStorage.getItem(NO_GUESSES), // asksFirst is true if the page asks for a guess before an action.
   question: null,
-  guesses: [], // guesses are those whose verdicts the page shows. See submit in guess.js.
+  guesses: JSON.parse(sessionStorage.getItem(GUESSES)) ?? [], // guesses are made by submit in guess.js.
   tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
   member: "", // member is the one whose requests the log shows. If it is "", the log shows everybody's.
   refusal: "", // refusal is why the server has refused the last command. It goes when the group moves on.
@@ -28,10 +35,17 @@ export function setAsksFirst(asksFirst) {
   update({ asksFirst });
 }
 
+export function setGuesses(guesses) {
+  sessionStorage.setItem(GUESSES, JSON.stringify(guesses));
+  update({ guesses });
+}
+
 // explainOutage finds out why the lab does not answer. A lab that was started again on the same port
 // refuses this tab's token, with advice of its own.
 async function explainOutage() {
   const response = await fetch(".").catch(() => null);
+  if (response?.ok) return; // The lab is back.
+
   const outage = response?.status === FORBIDDEN
     ? `The lab has been started again, and has a new address. ${await response.text()}`
     : "The lab has ended, or this tab cannot reach it. Start it again in your terminal, " +
@@ -45,18 +59,16 @@ function awaitsVerdict(guess) {
   return Boolean(run) && !finalOutcome(run.timeline, guess);
 }
 
-// post sends a command to the server, and reports whether the server has accepted it. If not, the
-// page shows the reason. A command clears the guesses, unless one of them still awaits its verdict.
+// post sends a command to the server. If the server refuses it, the page shows the reason. A command
+// clears the guesses, unless one of them still awaits its verdict.
 export async function post(path, body) {
-  const guesses = page.guesses.some(awaitsVerdict) ? page.guesses : [];
-  update({ time: null, question: null, refusal: "", guesses });
+  if (!page.guesses.some(awaitsVerdict)) setGuesses([]);
+  update({ time: null, question: null, refusal: "" });
   try {
     const response = await fetch(path, { method: "POST", body: JSON.stringify(body) });
     if (!response.ok) update({ refusal: await response.text() });
-    return response.ok;
   } catch {
     explainOutage();
-    return false;
   }
 }
 
@@ -66,7 +78,21 @@ const progress = ({ now, toPlay }) => {
   return [now.id, outcomes.length, outcomes.at(-1)?.settled, toPlay].join();
 };
 
+let watchdog = null;
+
+// expectUpdate restarts the watchdog timer. A suspended lab keeps its connections open, so the browser
+// reports no error, and only the silence shows that the page is out of date. If the silence lasts, the
+// connection itself may be dead, and the tab opens a new one.
+function expectUpdate() {
+  clearTimeout(watchdog);
+  watchdog = setTimeout(() => {
+    update({ outage: page.outage || SILENT });
+    watchdog = setTimeout(connect, RECONNECT_MS);
+  }, SILENCE_MS);
+}
+
 function receive(message) {
+  expectUpdate();
   const state = JSON.parse(message.data);
   const changes = { state, outage: "" };
   if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, member: "" });
@@ -80,8 +106,10 @@ let events = null;
 // just six connections to one server, and hidden tabs would use them up.
 export function connect() {
   events?.close();
+  clearTimeout(watchdog);
   if (document.hidden) return;
 
+  expectUpdate();
   events = new EventSource("events");
   events.onmessage = receive;
   events.onerror = explainOutage;
