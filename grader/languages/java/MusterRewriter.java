@@ -4,6 +4,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.*;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 import javax.tools.*;
 
 /**
@@ -15,6 +17,9 @@ import javax.tools.*;
 public class MusterRewriter {
     /** Each of these is an event that says where a function, a statement or a declaration is. Recorder prints them. */
     static final List<String> announcements = new ArrayList<>();
+
+    /** These are the names of the fields that a class can inherit, and so use in a file that does not declare them. */
+    static final Set<String> inheritable = new HashSet<>();
 
     public static void main(String[] args) throws Exception {
         String classes = args[0], output = args[1], recorder = args[2];
@@ -28,8 +33,10 @@ public class MusterRewriter {
 
         var parser = (JavacTask) compiler.getTask(null, null, null, List.of("-proc:none"), null, originals);
         var rewritten = new ArrayList<>(List.of(source(recorder, Files.readString(Path.of(recorder)))));
+        Iterable<? extends CompilationUnitTree> units = parser.parse();
+        findInheritable(units);
         Iterator<String> next = names.iterator();
-        for (CompilationUnitTree unit : parser.parse()) {
+        for (CompilationUnitTree unit : units) {
             String name = next.next();
             rewritten.add(source(name, new Rewriter(name, unit, Trees.instance(parser).getSourcePositions()).rewrite()));
         }
@@ -40,6 +47,21 @@ public class MusterRewriter {
             System.exit(1);
         }
         Files.write(Path.of(output, "mustertrace", "announcements.txt"), announcements);
+    }
+
+    static void findInheritable(Iterable<? extends CompilationUnitTree> units) {
+        new TreeScanner<Void, Void>() {
+            @Override
+            public Void visitClass(ClassTree type, Void none) {
+                for (Tree member : type.getMembers()) {
+                    if (type.getKind() == Tree.Kind.CLASS && member instanceof VariableTree field
+                            && Collections.disjoint(field.getModifiers().getFlags(), Set.of(Modifier.PRIVATE, Modifier.STATIC))) {
+                        inheritable.add(field.getName().toString());
+                    }
+                }
+                return super.visitClass(type, none);
+            }
+        }.scan(units, null);
     }
 
     static JavaFileObject source(String name, String text) throws Exception {
@@ -99,6 +121,7 @@ public class MusterRewriter {
         long end(Tree tree) { return positions.getEndPosition(unit, tree); }
         long line(long position) { return unit.getLineMap().getLineNumber(position); }
         void insert(long at, String text) { insertions.add(new Insertion(at, text)); }
+        boolean isVariable(String name) { return declared.contains(name) || inheritable.contains(name); }
         String place(Tree tree) { return file + "\t" + line(start(tree)); }
 
         void announce(String kind, Tree first, Tree last) {
@@ -118,7 +141,7 @@ public class MusterRewriter {
             for (String path : paths) {
                 String variable = path.split("\\.")[0]; // It is empty for the unnamed variable _.
                 if (!variable.isEmpty() && (prologueVariables == null || prologueVariables.contains(variable))) {
-                    text.append(",\"" + path + "\"," + variable);
+                    text.append(",\"" + (declared.contains(variable) ? "" : "super.") + path + "\"," + variable);
                 }
             }
             return text.toString();
@@ -159,7 +182,7 @@ public class MusterRewriter {
                     }
 
                     String text = part instanceof ExpressionTree ? part.toString() : "";
-                    if (text.matches("\\w+(\\.\\w+(\\(\\))?)*") && declared.contains(text.split("\\.")[0])) {
+                    if (text.matches("\\w+(\\.\\w+(\\(\\))?)*") && isVariable(text.split("\\.")[0])) {
                         paths.add(text);
                         return null;
                     }
@@ -276,16 +299,39 @@ public class MusterRewriter {
 
         @Override
         public Void visitCase(CaseTree branch, Void none) {
-            if (inMethod && branch.getStatements() != null) {
+            if (!inMethod) {
+                return null;
+            }
+            var names = branch.getLabels().stream().flatMap(label -> boundBy(label).stream()).toList();
+            String matched = names.isEmpty() ? "" : event("entered", branch, names);
+
+            if (branch.getStatements() != null) {
+                if (!names.isEmpty() && !branch.getStatements().isEmpty()) {
+                    insert(start(branch.getStatements().getFirst()), matched + ";");
+                }
                 statements(branch.getStatements());
-            } else if (inMethod && branch.getBody() instanceof StatementTree statement) {
-                body(statement, "");
+            } else if (branch.getBody() instanceof StatementTree statement) {
+                body(statement, matched);
+            } else if (!names.isEmpty()) { // The body is a value of a switch expression.
+                insert(start(branch.getBody()), "{" + matched + ";yield ");
+                insert(end(branch), "}");
             }
             return null;
         }
 
         @Override
         public Void visitIf(IfTree branch, Void none) {
+            if (binds(branch.getCondition())) {
+                insert(start(branch), event("began", branch, readBy(branch.getCondition())) + ";");
+                String wasFalse = match(branch, branch.getCondition(), branch.getThenStatement());
+                if (branch.getElseStatement() != null) {
+                    body(branch.getElseStatement(), wasFalse);
+                } else {
+                    insert(end(branch), "else " + wasFalse + ";");
+                }
+                return null;
+            }
+
             if (!condition(branch, branch.getCondition())) { // A statement on the same line may never run.
                 insert(start(branch), event("reached", branch, List.of()) + ";");
             }
@@ -298,13 +344,22 @@ public class MusterRewriter {
 
         @Override
         public Void visitWhileLoop(WhileLoopTree loop, Void none) {
+            ExpressionTree test = loop.getCondition();
+            if (!boundWhen(true, test).isEmpty()) { // The loop becomes: while (true) { if (test) body else break; }
+                insert(start(test), "(true){" + event("began", loop, readBy(test)) + ";if");
+                String wasFalse = match(loop, test, loop.getStatement());
+                insert(end(loop), "else{" + wasFalse + ";break;}}");
+                return null;
+            }
+
             body(loop.getStatement(), condition(loop, loop.getCondition()) ? "" : event("entered", loop, List.of()));
             return null;
         }
 
         @Override
         public Void visitForLoop(ForLoopTree loop, Void none) {
-            body(loop.getStatement(), condition(loop, loop.getCondition()) ? "" : event("entered", loop, List.of()));
+            ExpressionTree test = loop.getCondition();
+            body(loop.getStatement(), condition(loop, test) ? "" : event("entered", loop, boundWhen(true, test)));
             return null;
         }
 
@@ -335,7 +390,7 @@ public class MusterRewriter {
             if (test instanceof ParenthesizedTree parentheses) {
                 test = parentheses.getExpression();
             }
-            if (test == null || test instanceof LiteralTree || hasInstanceof(test)) {
+            if (test == null || test instanceof LiteralTree || binds(test)) {
                 return false;
             }
 
@@ -351,8 +406,44 @@ public class MusterRewriter {
             return true;
         }
 
-        static boolean hasInstanceof(ExpressionTree test) {
-            return String.valueOf(test).contains(" instanceof ");
+        /**
+         * Records a condition that binds variables, such as {@code t instanceof Topic(String name, int n)}. The form
+         * that the method condition gives it would end their scope, so its outcomes are recorded in the branches.
+         * This rewrites the branch for true, and returns the event with which the one for false must begin.
+         */
+        String match(StatementTree statement, ExpressionTree test, StatementTree whenTrue) {
+            announce("statement", statement, test);
+            scan(test, null);
+            body(whenTrue, outcome(true, statement, test));
+            return outcome(false, statement, test);
+        }
+
+        String outcome(boolean value, StatementTree statement, ExpressionTree test) {
+            Set<String> paths = readBy(test);
+            paths.addAll(boundWhen(value, test));
+            return event(String.valueOf(value), statement, paths);
+        }
+
+        /** Reports whether a condition, which may be null, binds variables for the code after it. */
+        static boolean binds(ExpressionTree test) {
+            return !boundWhen(true, test).isEmpty() || !boundWhen(false, test).isEmpty();
+        }
+
+        /** Returns the variables that a condition binds if it has a value (Java Language Specification, 6.3.1). */
+        static List<String> boundWhen(boolean value, ExpressionTree test) {
+            return switch (test) {
+                case ParenthesizedTree inner -> boundWhen(value, inner.getExpression());
+                case UnaryTree not when not.getKind() == Tree.Kind.LOGICAL_COMPLEMENT -> boundWhen(!value, not.getExpression());
+                case BinaryTree both when both.getKind() == (value ? Tree.Kind.CONDITIONAL_AND : Tree.Kind.CONDITIONAL_OR) ->
+                    Stream.of(both.getLeftOperand(), both.getRightOperand()).flatMap(side -> boundWhen(value, side).stream()).toList();
+                case InstanceOfTree match when value -> boundBy(match.getPattern());
+                case null, default -> List.of();
+            };
+        }
+
+        /** Returns the variables of a pattern, which may be null, without the unnamed ones. */
+        static List<String> boundBy(Tree pattern) {
+            return declaredIn(pattern).stream().filter(name -> !name.isEmpty()).toList();
         }
 
         /** Rewrites the body of a branch or a loop, which need not have braces. */
@@ -374,8 +465,8 @@ public class MusterRewriter {
                 if (unlabeled instanceof EnhancedForLoopTree loop) {
                     insert(start(statement), event("reached", loop, readBy(loop.getExpression())) + ";");
                 }
-                // A condition with instanceof is not recorded, so nothing would show that the initializer has ended.
-                if (unlabeled instanceof ForLoopTree loop && !loop.getInitializer().isEmpty() && !hasInstanceof(loop.getCondition())) {
+                // A condition that binds variables is not recorded, so nothing would show that the initializer has ended.
+                if (unlabeled instanceof ForLoopTree loop && !loop.getInitializer().isEmpty() && !binds(loop.getCondition())) {
                     insert(start(statement), event("initializes", loop, readBy(loop.getInitializer().toArray(Tree[]::new))) + ";");
                 }
 

@@ -89,7 +89,7 @@ public class Recorder {
 
         var shown = new LinkedHashMap<String, String>();
         for (int i = 0; i < variables.length; i += 2) {
-            String[] parts = ((String) variables[i]).split("\\.");
+            String[] parts = ((String) variables[i]).split("(?<!^super)\\."); // An inherited variable is named as in "super.at".
             String name = parts[0];
             Object value = variables[i + 1];
             for (int j = 1; j < parts.length && isField(value, parts[j]); j++) {
@@ -104,27 +104,45 @@ public class Recorder {
         emit(kind, place, shown.values());
     }
 
-    /** Reports whether a part of a path is a field, or a record's accessor. Other methods can do anything. */
+    /** Reports whether a part of a path is a field of an object's own class, or a record's accessor. Other methods can do anything. */
     static boolean isField(Object value, String part) {
-        return fieldsOf(value).containsKey(part.replace("()", "")) && (!part.endsWith("()") || value instanceof Record);
+        String name = part.replace("()", "");
+        return fieldsOf(value).containsKey(name) && (!part.endsWith("()") || value instanceof Record)
+            && Arrays.stream(value.getClass().getDeclaredFields()).anyMatch(field -> field.getName().equals(name));
     }
 
-    /** Returns the fields of an object of the student's, without running any of its code. */
+    /**
+     * Returns the fields that an object has from the student's classes, without running any of its code. If two of
+     * these declare the same name, each field is named with its class, and no path leads through it.
+     */
     static Map<String, Object> fieldsOf(Object value) {
-        var fields = new LinkedHashMap<String, Object>();
-        if (value == null || value.getClass().getModule().isNamed()) {
-            return fields;
+        var declared = new ArrayList<Field>();
+        Class<?> type = value == null ? Object.class : value.getClass();
+        for (; type != null && !type.getModule().isNamed(); type = type.getSuperclass()) {
+            declared.addAll(0, List.of(type.getDeclaredFields()));
         }
-        for (Field field : value.getClass().getDeclaredFields()) {
+
+        var names = declared.stream().map(Field::getName).toList();
+        var fields = new LinkedHashMap<String, Object>();
+        for (Field field : declared) {
             if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible()) {
+                String owner = Collections.frequency(names, field.getName()) > 1 ? nameOf(field.getDeclaringClass()) + "." : "";
                 try {
-                    fields.put(field.getName(), field.get(value));
+                    fields.put(owner + field.getName(), field.get(value));
                 } catch (IllegalAccessException closed) {
                     // It is left out.
                 }
             }
         }
         return fields;
+    }
+
+    /** Returns the name of a class. An anonymous class goes by what it implements or extends. */
+    static String nameOf(Class<?> type) {
+        if (!type.isAnonymousClass()) {
+            return type.getSimpleName();
+        }
+        return nameOf(type.getInterfaces().length > 0 ? type.getInterfaces()[0] : type.getSuperclass());
     }
 
     static String show(Object value, int depth) {
@@ -139,13 +157,13 @@ public class Recorder {
         if (value instanceof ByteBuffer b) return "(at byte " + b.position() + " of " + b.limit() + ")";
         if (value instanceof java.io.ByteArrayInputStream in) return "(bytes left: " + in.available() + ")";
         if (value instanceof java.io.DataInputStream in) return bytesLeft(in);
-        if (value instanceof Throwable t) return t.getClass().getSimpleName();
+        if (value instanceof Throwable t) return nameOf(t.getClass());
         if (value instanceof Optional<?> o) return "Optional" + sequence("[]", ", ", o.stream().toList(), inner);
         if (value instanceof Map.Entry<?, ?> e) return entry.apply(e);
         if (value instanceof Map<?, ?> map) return sequence("{}", ", ", map.entrySet(), entry);
         if (value instanceof Collection<?> list) return sequence("[]", ", ", list, inner);
 
-        String type = value.getClass().getSimpleName();
+        String type = nameOf(value.getClass());
         if (value.getClass().isArray()) {
             var elements = new AbstractList<Object>() {
                 public int size() { return Array.getLength(value); }

@@ -40,10 +40,31 @@ function record(kind, file, line, values) {
   emit(kind, file, line, ...values);
 }
 
-// field returns the descriptor of a property that can be read without running any code.
+// Only the code of a class can read its private fields. So each class gets a static block that puts a reader
+// here: under its prototype for the fields of its instances, and under the class itself for the static ones.
+// A reader returns the name and the value of each such field that an object has so far.
+const privateReaders = new WeakMap();
+
+// chainOf returns an object and its prototypes. It returns none for any other value.
+const chainOf = (value) => (Object(value) === value ? [value, ...chainOf(Object.getPrototypeOf(value))] : []);
+
+const privateFields = (value) => chainOf(value).reverse().flatMap((link) => privateReaders.get(link)?.(value) ?? []);
+
+// field returns the descriptor of a property or a private field that can be read without running any code.
 function field(value, name) {
+  if (String(name).startsWith("#")) {
+    const same = privateFields(value).filter(([other]) => other === name);
+    if (same.length === 1) return { value: same[0][1] }; // A class and its subclass can each have one.
+  }
   const found = value === null || value === undefined ? undefined : Object.getOwnPropertyDescriptor(value, name);
   return found && "value" in found ? found : undefined;
+}
+
+// typeOf returns the name of an object's class, or of the nearest one above it that has a name. A generator
+// or an iterator has a tag in place of a class.
+function typeOf(value) {
+  const nameOf = (link) => field(field(link, "constructor")?.value, "name")?.value || field(link, Symbol.toStringTag)?.value;
+  return chainOf(value).slice(1).map(nameOf).find((name) => name && typeof name === "string") ?? "Object";
 }
 
 // show returns a value much as JavaScript writes it, but with bytes in hex.
@@ -73,11 +94,12 @@ function show(value, depth = 0) {
   if (value instanceof Promise) return "Promise";
 
   const keys = Object.keys(value).filter((key) => field(value, key)); // A getter is left out.
-  const property = (key) => `${key}: ${inner(field(value, key).value)}`;
+  const fields = [...keys.map((key) => [key, value[key]]), ...privateFields(value)];
+  const property = ([key, content]) => `${key}: ${inner(content)}`;
   // The failing case shows the other fields of a member.
-  if (keys.join() === "id,instanceId,topics") return `{${property("id")}, ${property("instanceId")}, ...}`;
-  if (keys.length === 0 && value.constructor && value.constructor !== Object) return `<${value.constructor.name}>`;
-  return sequence("{}", keys.length, keys, property);
+  if (keys.join() === "id,instanceId,topics") return `{${property(fields[0])}, ${property(fields[1])}, ...}`;
+  if (fields.length === 0 && typeOf(value) !== "Object") return `<${typeOf(value)}>`;
+  return sequence("{}", fields.length, fields, property);
 }
 
 const cut = (text) => (text.length <= maxLength ? text : text.slice(0, maxLength) + "...");
@@ -98,7 +120,7 @@ function describe(variables) {
 
     while (properties.length > 0 && field(value, properties[0])) {
       name += "." + properties[0];
-      value = value[properties.shift()];
+      value = field(value, properties.shift()).value;
     }
     if (typeof value !== "function") shown.set(name, `${name}=${cut(show(value))}`);
   }
@@ -107,6 +129,7 @@ function describe(variables) {
 
 // This is what the rewritten code calls.
 globalThis.muster$ = {
+  privateReaders,
   event(kind, file, line, variables) {
     record(kind, file, line, describe(variables));
     return true;
@@ -141,12 +164,20 @@ function mayLeave(node) {
   return leaves || (!isFunction(node) && children(node).some(mayLeave));
 }
 
+const isPrivate = (name) => name.type === "PrivateIdentifier";
+
+// privateReader returns the source of a function for privateReaders, given the body of a class.
+function privateReader(body, isStatic) {
+  const fields = body.body.filter((m) => m.type === "PropertyDefinition" && isPrivate(m.key) && m.static === isStatic);
+  return `(o)=>[${fields.map(({ key: { name } }) => `...(#${name} in o?[["#${name}",o.#${name}]]:[])`)}]`;
+}
+
 // pathsIn returns the variables that some code mentions, each with the properties that follow it.
 function pathsIn(node) {
   let properties = "";
   let root = node;
   for (; root?.type === "MemberExpression" && !root.computed; root = root.object) {
-    properties = `.${root.property.name}${properties}`;
+    properties = `.${isPrivate(root.property) ? "#" : ""}${root.property.name}${properties}`;
   }
 
   if (root?.type === "Identifier") return [root.name + properties];
@@ -206,6 +237,10 @@ function rewrite(source, file) {
 
   // functions rewrites the functions in an expression, or in code that is not itself recorded.
   function functions(node, isInner) {
+    if (node.type === "ClassBody") {
+      const [ofInstances, ofClass] = [privateReader(node, false), privateReader(node, true)];
+      insert(node.start + 1, `static{muster$.privateReaders.set(this.prototype,${ofInstances}).set(this,${ofClass})}`);
+    }
     if (!isFunction(node)) {
       return children(node).forEach((child) => functions(child, isInner));
     }

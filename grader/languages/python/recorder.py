@@ -8,6 +8,7 @@ import importlib.machinery
 import io
 import os
 import sys
+import types
 
 FOLDER = os.getcwd()
 PLUMBING = sys.argv[1:]  # These files are not recorded.
@@ -32,6 +33,24 @@ def record(kind, file, line, *values):
     emit(kind, file, line, *values)
 
 
+def slots_of(value: object) -> "dict[str, object]":
+    """Return the slots of an object that have a value, in the order of their declaration."""
+    slots = {}
+    classes = type(value).__mro__
+    for owner in reversed(classes):
+        names = vars(owner).get("__slots__", ())
+        for name in [names] if isinstance(names, str) else names:
+            if name.startswith("__") and not name.endswith("__"):
+                name = f"_{owner.__name__.lstrip('_')}{name}"  # Python stores a private name in this form.
+            slot = next((vars(c)[name] for c in classes if name in vars(c)), None)
+            if isinstance(slot, types.MemberDescriptorType):  # A subclass may have put a property in its place.
+                try:
+                    slots[name] = slot.__get__(value)
+                except AttributeError:
+                    pass
+    return slots
+
+
 def fields_of(value):
     """Return the attributes of an object, without running any of its code."""
     if isinstance(value, tuple) and hasattr(type(value), "_fields"):
@@ -52,7 +71,7 @@ def show(value, depth=0):
     def attribute(item):
         return f"{item[0]}={show(item[1], depth + 1)}"
 
-    fields = fields_of(value)
+    fields = {**slots_of(value), **fields_of(value)}
     if depth > MAX_DEPTH:
         return "..."
     if isinstance(value, int) and value.bit_length() > MAX_LENGTH:

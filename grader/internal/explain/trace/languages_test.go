@@ -4,6 +4,7 @@ package trace
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -230,6 +231,35 @@ read, double, table = make_reader(), times(2), make_table() »
 def decode_subscription(b): » b=[00 01]
     return double(table[read(b)]), [], None » returns (0, [], None)
 `,
+
+		"slots": `from dataclasses import dataclass
+
+@dataclass(slots=True)
+class Share:
+    start: int »
+    count: int
+
+class Base:
+    __slots__ = ("shadowed", "unset", "__own")
+
+class Reader(Base):
+    __slots__ = "at"
+    shadowed = property(lambda self: 1 / 0) »
+
+class Open(Reader):
+    pass
+
+shadow = Base.shadowed.__set__ »
+
+def decode_subscription(b): » b=[00 01]
+    share = Share(1, 2) » share=Share(start=1, count=2)
+    share.start += 2 » share=Share(start=3, count=2)
+    r = Open() » r=<Open>
+    r.at = r._Base__own = 4 » r=Open(_Base__own=4, at=4)
+    r.more = 6 » r.more=6
+    shadow(r, 5) » r=Open(_Base__own=4, at=4, more=6)
+    return 0, [], None » returns (0, [], None)
+`,
 	})
 }
 
@@ -296,6 +326,42 @@ exports.decodeSubscription = () => { » ran
     run(i, Buffer.of(1)); » i=0 | 1 | 2
     run(i, Buffer.of()); » i=0 | 1 | 2
   } »
+  return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+
+		"private fields": `class Reader {
+  static #made = 0; »
+  #at = 0; »
+  at = 9; »
+  get #broken() { throw new Error(); }
+  skip(n) { » n=2
+    this.#at += n; » this.#at=2
+    Reader.#made++; » Reader.#made=1
+  } »
+}
+class Twice extends Reader {
+  #at = 5; »
+  skip(n) { » n=2
+    this.#at += n; » this={at: 9, #at: 0, #at: 7}
+  } »
+}
+
+exports.decodeSubscription = () => { » ran
+  const r = new Reader(); » r={at: 9, #at: 0}
+  r.skip(2); » r={at: 9, #at: 2}
+  new Twice().skip(2); » ran
+  return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+
+		"objects without fields": `function* count() {}
+class Empty {}
+
+exports.decodeSubscription = () => { » ran
+  const numbers = count(); » numbers=<Generator>
+  const keys = new Map().keys(); » keys=<Map Iterator>
+  const all = [new Empty(), new (class extends Empty {})(), Object.create(null)]; » all=[<Empty>, <Empty>, {}]
   return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
 }; »
 `,
@@ -375,15 +441,59 @@ class Decode {
         for (byte _ : b) » ran 2 times
             v++; » v=1 | 2
         switch (o) { »
-            case Topic(_, int n) when n > 1 -> v += n; » v=4
+            case Topic(_, int n) when n > 1 -> v += n; » n=2 | v=4
             default -> v = 0; » never ran
         } »
-        if (o instanceof Topic(String name, _)) » ran
+        if (o instanceof Topic(String name, _)) » true: o={name: "a", partitions: 2} name="a"
             v += name.length(); » v=5
         List.of(1).forEach(_ -> { » ran
             b[0]++; » b=[01 01]
         }); »
         return new Subscription(0, List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
+		"conditions with patterns": `class Decode {
+    record Box(Object in) {} »
+
+    static int depth(Object o) { » o={in: 7}
+        if (!(o instanceof Box(Object first))) » false: o={in: 7} first=7
+            return 0; » never ran
+        if (first instanceof String s && s.isEmpty()) return 0; » false: first=7
+        else if (first instanceof Number) » true: first=7
+            first = null; » first=null
+        while (o instanceof Box(Object in)) » true: o={in: 7} in=7 | false: o=7
+            o = in; » o=7
+        for (Object p = o; p instanceof Integer i; p = null) {} » i=7
+        while (!(o instanceof Integer n)) {} »
+        switch (o) { »
+            case Integer i: » i=7
+                break; » ran
+            default: »
+        } »
+        return switch (o) { » returns 14
+            case Integer i -> i + n; » i=7
+            default -> 0; »
+        }; »
+    } »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        int v = depth(new Box(7)); » v=14
+        return new Subscription(0, java.util.List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
+		"inherited fields and anonymous classes": `class Decode {
+    static class Base { int at = 1; private int size = 2; } »
+    static class Reader extends Base { int size = 3; } »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        var r = new Reader(); » r={at: 1, Base.size: 2, Reader.size: 3}
+        r.at += 4; » r={at: 5, Base.size: 2, Reader.size: 3}
+        Base base = r; » base={at: 5, Base.size: 2, Reader.size: 3}
+        base.size++; » base={at: 5, Base.size: 3, Reader.size: 3}
+        Object[] all = {new Object() {}, new Cloneable() {}, new Error() {}}; » all=[<Object>, <Cloneable>, Error]
+        return new Subscription(0, java.util.List.of(), null); » returns {version: 0, topics: [], userData: null}
     } »
 }`,
 
@@ -443,6 +553,23 @@ class Decode {
     } »
 }`,
 	})
+}
+
+func TestJavaFieldFromAnotherFile(t *testing.T) {
+	t.Parallel()
+	const source = `class Decode extends Cursor {
+    void skip(int n) { » n=2
+        at += n; » super.at=2
+    } »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        new Decode().skip(2); » ran
+        return new Subscription(0, java.util.List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`
+	trace := traceOf(t, gradertest.Tree{"Decode.java": source, "Cursor.java": "class Cursor { protected int at; }"})
+	trace.Listing = slices.DeleteFunc(trace.Listing, func(l Line) bool { return l.File != "Decode.java" })
+	checkListing(t, trace, source)
 }
 
 // Once the loop's condition is recorded, it is no constant, and the compiler misses a return statement.
