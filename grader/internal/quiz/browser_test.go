@@ -44,6 +44,27 @@ func fullestQuiz() *Quiz {
 	return q
 }
 
+func TestKeyKeepsSpaces(t *testing.T) {
+	e := &Excerpt{Input: everything.inputs(newRandom(1))[0]}
+	e.Lines = []Line{{Code: `s = "in  code"`, Did: `s="a  value"`}}
+	e.Questions = []Question{{Time: 1, Values: []int{1}}, {Time: 1, Values: []int{2}}}
+	q := &Quiz{Syllabus: everything}
+	q.add(Student{Name: "Ann"}, Finding{Excerpt: e})
+
+	files, err := q.Save(gradertest.OpenTempDir(t, nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx := gradertest.Browser(t)
+	gradertest.Open(t, ctx, "file://"+files.Key, 1280)
+
+	const unfolded = `document.querySelectorAll("details").forEach((d) => { d.open = true }); document.body.innerText`
+	shown := gradertest.Evaluate[string](t, ctx, unfolded)
+	if !strings.Contains(shown, "in  code") || !strings.Contains(shown, "a  value") {
+		t.Errorf("the key shows: %s", shown)
+	}
+}
+
 func TestEachSheetHasTwoPages(t *testing.T) {
 	q := fullestQuiz()
 	files, err := q.Save(gradertest.OpenTempDir(t, nil))

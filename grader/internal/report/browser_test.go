@@ -51,6 +51,24 @@ func TestBrowserShowsWholeBuildOutput(t *testing.T) {
 	}
 }
 
+func TestBrowserKeepsSpaces(t *testing.T) {
+	r := twoProblems()
+	first := &r.Problems[0]
+	first.Detail = `You return "in  words".`
+	first.Case.Facts = []string{`The topic is "a  fact".`}
+	first.Trace.Listing[1].Code = `name := "in  code"`
+	first.Trace.Visits[0].Values = `name="a  value"`
+
+	ctx := gradertest.Browser(t)
+	open(t, ctx, reportHTML(t, r), 1280)
+	shown := gradertest.Evaluate[string](t, ctx, "document.body.innerText")
+	for _, want := range []string{"in  words", "a  fact", "in  code", "a  value"} {
+		if !strings.Contains(shown, want) {
+			t.Errorf("the page does not show %q", want)
+		}
+	}
+}
+
 // No page scrolls sideways, on a desktop or on a phone, folded or unfolded.
 func TestBrowserPages(t *testing.T) {
 	ctx := gradertest.Browser(t)
