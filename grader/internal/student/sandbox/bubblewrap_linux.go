@@ -13,11 +13,11 @@ import (
 // filter. The arguments are built before that file exists; passFilter fills in the number.
 const filterFD = "@filter"
 
-// copyAndRun is a shell script that copies the program's files from /originals to the working
+// copyAndRun is a shell script that copies the program's files from originals to the working
 // directory, and then executes its arguments. The script is needed because the working directory is
 // a size-limited tmpfs, and bubblewrap has no option to copy a folder into one.
 const (
-	originals  = "/originals"
+	originals  = "/muster-originals"
 	copyAndRun = `PATH=$PATH:/usr/bin:/bin cp -R ` + originals + `/. . && exec "$@"`
 )
 

@@ -44,7 +44,8 @@ func runScript(level, script string) error {
 		return err
 	}
 	defer scratch.Close()
-	return c.script(scratch, script, DefaultLimits()).Run()
+	return c.Command(Spec{Argv: []string{"/bin/sh", "-c", script}, Temp: scratch.Dir,
+		Env: []string{"PATH=" + os.Getenv("PATH")}, UID: scratch.UID}, DefaultLimits()).Run()
 }
 
 // script returns a command that runs a shell script.

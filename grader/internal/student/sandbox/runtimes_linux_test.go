@@ -3,6 +3,7 @@ package sandbox
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -123,6 +124,31 @@ func TestRuntimesInHome(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+// Many clusters keep their runtimes in /work. The grader runs in a root of its own here, which has that folder.
+func TestRuntimeInFolderNamedWork(t *testing.T) {
+	box, err := At(Full)
+	if err != nil {
+		t.Skip(err)
+	}
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	args := []string{"--dev", "/dev", "--bind", "/proc", "/proc", "--perms", "1777", "--tmpfs", "/tmp"}
+	for _, path := range systemPaths {
+		args = append(args, "--perms", "0755", "--dir", filepath.Dir(path), "--ro-bind-try", path, path)
+	}
+	work := gradertest.OpenTempDir(t, gradertest.Tree{"jdk/bin/runtime": "#!/bin/sh\n"})
+	args = append(args, "--ro-bind", work, "/work", "--ro-bind", self, "/grader", "--chdir", "/",
+		"--unsetenv", "TMPDIR", "--setenv", "PATH", "/usr/bin:/bin:/work/jdk/bin",
+		"/grader", graderArgument, "full", "runtime")
+
+	if out, err := exec.Command(box.bwrap, args...).CombinedOutput(); err != nil {
+		t.Errorf("%v: %s", err, out)
 	}
 }
 

@@ -125,8 +125,8 @@ func (box *Sandbox) Description() []string {
 }
 
 // WorkDir is the program's working directory at level Full. It appears in the messages of compilers
-// and runtimes.
-const WorkDir = "/work"
+// and runtimes. It hides any folder of that name on the machine, so it must be none in which a runtime may lie.
+const WorkDir = "/muster-work"
 
 // HasActivity says whether Cmd.Activity works on this system.
 const HasActivity = runtime.GOOS == "linux"
