@@ -1,8 +1,10 @@
 package grading
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
@@ -40,16 +42,21 @@ func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool
 }
 
 // build builds a submission and starts the program once. For a final score, it confirms a failed
-// build or start (a *student.Broken) before returning that error. In both modes, an error about a
-// missing runtime is returned as it is, and any other error is passed to assignBlame.
+// build or start (a *student.Broken) before returning that error. In practice, it runs the control once,
+// and only if the message names no line of the student's. In both modes, an error about a missing runtime
+// is returned as it is, and any other error is passed to assignBlame.
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
 	program, buildErr := a.buildAndStart(ctx, source)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
 	switch {
-	case buildErr == nil, isBroken && a.Mode == Practice, errors.Is(buildErr, student.ErrNoRuntime):
+	case buildErr == nil, errors.Is(buildErr, student.ErrNoRuntime):
 		return program, buildErr
 	case !isBroken:
 		return nil, a.assignBlame(ctx, source, buildErr)
+	case a.Mode == Practice && namesOwnFile(broken, source):
+		return nil, buildErr
+	case a.Mode == Practice:
+		return nil, cmp.Or(a.buildControl(ctx, source)(), buildErr)
 	}
 
 	err := confirm(broken.TimedOut, a.buildControl(ctx, source), func() (bool, error) {
@@ -60,6 +67,12 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 		return nil, err
 	}
 	return program, buildErr
+}
+
+// namesOwnFile reports whether a message of a failed build or start is about a file of the student's.
+func namesOwnFile(broken *student.Broken, source *submission.Submission) bool {
+	isOwn := func(e student.BuildError) bool { return !source.IsPlumbing(e.Place.File) }
+	return slices.ContainsFunc(broken.Errors, isOwn)
 }
 
 // assignBlame decides who is at fault for cause, an error that has kept the grader from building at

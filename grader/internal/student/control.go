@@ -101,7 +101,11 @@ func (c *Control) Run(ctx context.Context, req group.Request) error {
 func machineError(language submission.Language, err error) error {
 	const maxColumns = 300
 
-	said := text.Truncate(strings.Join(strings.Fields(err.Error()), " "), maxColumns)
+	said := err.Error()
+	if broken, ok := errors.AsType[*Broken](err); ok && broken.Output != "" {
+		said = broken.Output // The reason would call the starter "your program".
+	}
+	said = text.Truncate(strings.Join(strings.Fields(said), " "), maxColumns)
 	return fmt.Errorf("even the untouched starter for %v fails on this machine (%s); repair that", language, said)
 }
 
