@@ -31,6 +31,7 @@ var runtimes = map[submission.Language]struct {
 	commands    []string // The first command that works is used.
 	pathArgs    []string // pathArgs make a command print its real path. If nil, the command itself is used.
 	versionArgs []string // versionArgs make a command print its version.
+	options     string   // options is an environment variable with further arguments, which pathArgs cannot turn off.
 	product     string   // product is the name of what the user has to install.
 	oldest      string   // oldest is the oldest version that can be used.
 	format      string   // format makes Program.runtime from the version.
@@ -47,6 +48,7 @@ var runtimes = map[submission.Language]struct {
 		commands:    []string{"node", "nodejs"},
 		pathArgs:    []string{"--print", "process.execPath"},
 		versionArgs: []string{"--version"},
+		options:     "NODE_OPTIONS",
 		product:     "Node",
 		oldest:      "18",
 		format:      "Node %s",
@@ -69,9 +71,17 @@ const pythonPath = `import os, sys; path = getattr(sys, '_base_executable', sys.
 type RuntimeError struct {
 	Problem string // Problem says what was found, such as "node is not installed on this machine".
 	Needed  string // Needed names the oldest usable runtime, such as "Node 18".
+
+	// Variable names an environment variable without which the runtime works. If it is set, Needed is not.
+	Variable string
 }
 
-func (e *RuntimeError) Error() string { return e.Problem + ".\nInstall " + e.Needed + " or later." }
+func (e *RuntimeError) Error() string {
+	if e.Variable != "" {
+		return e.Problem + ".\nIt works without the environment variable " + e.Variable + ". Correct or remove that."
+	}
+	return e.Problem + ".\nInstall " + e.Needed + " or later."
+}
 
 // windowsPlaceholders is the folder in which every Windows has a python3 that does not work.
 const windowsPlaceholders = "WindowsApps"
@@ -93,6 +103,8 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 		case err != nil:
 			// The error is not wrapped, so that a *Broken in it is not blamed on the student.
 			return fmt.Errorf("trying %s: %v", command, err)
+		case errors.As(problem, new(*RuntimeError)):
+			return problem
 		case problem != nil:
 			firstProblem = cmp.Or(firstProblem, problem)
 		case p.checkAge(command, version) != nil:
@@ -118,15 +130,21 @@ func (p *Program) checkAge(command, version string) error {
 }
 
 // tryRuntime sets p.executable to the runtime behind a command, and returns the version that the
-// runtime prints in the sandbox. problem says why the runtime is unusable. err means that the
-// attempt itself failed.
+// runtime prints in the sandbox. problem says why the runtime is unusable, and is a *RuntimeError if
+// no other installation would help. err means that the attempt itself failed.
 func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string) (version string, problem, err error) {
 	r := runtimes[p.Language]
 
 	p.executable = command
 	if r.pathArgs != nil {
 		if p.executable, problem = realPath(ctx, limits, command, r.pathArgs); problem != nil {
-			return "", fmt.Errorf("%s does not work (%w)", command, problem), ctx.Err()
+			problem = fmt.Errorf("%s does not work (%w)", command, problem)
+			if os.Getenv(r.options) != "" {
+				if _, err := realPath(ctx, limits, command, r.pathArgs, r.options+"="); err == nil {
+					problem = &RuntimeError{Problem: problem.Error(), Variable: r.options}
+				}
+			}
+			return "", problem, ctx.Err()
 		}
 	}
 
@@ -156,19 +174,21 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 }
 
 // realPath runs a command outside the sandbox, in Limits.RuntimeDir, and returns the absolute path
-// that it prints in its last line.
-func realPath(ctx context.Context, limits Limits, command string, args []string) (string, error) {
+// that it prints in its last line. env overrides variables of the grader's environment.
+func realPath(ctx context.Context, limits Limits, command string, args []string, env ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, limits.Build)
 	defer cancel()
 
 	var stderr strings.Builder
 	cmd := exec.CommandContext(ctx, command, args...)
 	cmd.Dir = limits.RuntimeDir
+	cmd.Env = append(cmd.Environ(), env...)
 	cmd.Stderr = &stderr
 	cmd.WaitDelay = time.Second // A shim may leave a child behind.
 	output, err := cmd.Output()
 	if err != nil && !errors.Is(err, exec.ErrWaitDelay) {
-		return "", errors.New(text.EscapeLine(cmp.Or(text.FirstLine(stderr.String()), err.Error())))
+		said := cmp.Or(errorLine.FindString(stderr.String()), stderr.String())
+		return "", errors.New(text.EscapeLine(cmp.Or(text.FirstLine(said), err.Error())))
 	}
 
 	lines := strings.Split(strings.TrimSpace(string(output)), "\n")
