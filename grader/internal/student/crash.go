@@ -33,6 +33,9 @@ var (
 	javaInitializer = regexp.MustCompile(
 		`(?s)ExceptionInInitializerError.*?\nCaused by: (?:java\.[a-z.]+)?([\w.$]+).*?<clinit>\((\w+\.java:\d+)\)`)
 
+	// siteAdvice matches what Python 3.15 says about a missing module if it runs with -S, as it always does here.
+	siteAdvice = regexp.MustCompile(`\. Site initialization is disabled, .*`)
+
 	// logLine matches a line from Go's package log, as the starter configures it. It captures the file,
 	// the line and the message.
 	logLine = regexp.MustCompile(`(\w+\.go):(\d+): (.*)`)
@@ -130,6 +133,7 @@ func (p *Program) readCrash(stderr string) crash {
 	}
 
 	c.message = javaPreamble.ReplaceAllString(c.message, "")
+	c.message = siteAdvice.ReplaceAllString(c.message, "")
 	c.message = text.Truncate(p.readable(strings.TrimSpace(c.message)), maxColumns)
 	return c
 }

@@ -2,6 +2,7 @@ package student
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -150,7 +151,8 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	crash := l.program.readCrash(p.stderr.String())
 	fault := faultf(group.Exited, crash.cause(), "your program %s before it answered", p.howEnded())
 	fault.FullHeap = crash.hasFullHeap()
-	fault.Limit = l.program.limitMet(l.limits, p.cmd.Excess(), crash.message)
+	fault.Limit = cmp.Or(l.program.limitMet(l.limits, p.cmd.Excess(), crash.message),
+		l.program.importAdvice(crash.message))
 	fault.OverLimit = p.cmd.Excess() != ""
 	fault.IsBug = crash.isBug(l.program.Language, p.cmd.ProcessState.ExitCode())
 	switch {

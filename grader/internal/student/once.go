@@ -197,8 +197,8 @@ func (p *Program) startError(process *process, limits Limits) error {
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
 // the outermost line that is more than an import. In the starter's main file, only a test call is.
 func (p *Program) startAdvice(c crash) string {
-	if m := missingModule.FindStringSubmatch(c.message); m != nil {
-		return p.importAdvice(m[1])
+	if advice := p.importAdvice(c.message); advice != "" {
+		return advice
 	}
 	if !p.UsesStarter() || typingError.MatchString(c.message) {
 		return ""
@@ -214,10 +214,19 @@ func (p *Program) startAdvice(c crash) string {
 	return ""
 }
 
-// importAdvice returns a sentence about a module that the runtime cannot find. The module is a path,
-// such as "./Helper.js", or a dotted name, such as "utils.helper".
-func (p *Program) importAdvice(module string) string {
+// importAdvice returns advice if a runtime's message says that it cannot find a module, or else "". The
+// module is a path, such as "./Helper.js", or a dotted name, such as "utils.helper".
+func (p *Program) importAdvice(message string) string {
 	const typoEvery = 4 // A name is similar if at most one letter in so many differs.
+
+	m := missingModule.FindStringSubmatch(message)
+	if m == nil {
+		return ""
+	}
+	module := m[1]
+	if why := p.WhyNotGraded(path.Base(filepath.ToSlash(module))); why != "" {
+		return why
+	}
 
 	wanted := strings.Split(strings.ToLower(path.Base(filepath.ToSlash(module))), ".")
 	isWanted := func(name string) bool {

@@ -101,6 +101,12 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		return group.Answer{Fault: l.limitFault(answer.Refusal), Place: answer.Place}, true
 	}
 	answer.IsDenied = noAccess.MatchString(answer.Refusal)
+
+	// JavaScript answers with an error for a missing module. Its further lines list paths in the sandbox.
+	first, _, _ := strings.Cut(answer.Refusal, "\n")
+	if advice := l.program.importAdvice(first); advice != "" {
+		answer.Refusal = first + ". " + advice
+	}
 	return answer, true
 }
 

@@ -3,6 +3,7 @@ package submission
 import (
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -94,4 +95,44 @@ func resolve(file, module string) string {
 		return path.Join(path.Dir(file), module)
 	}
 	return module
+}
+
+// importedFiles returns those of s.Files that some code in a file of Python or JavaScript imports.
+func (s *Submission) importedFiles(file string, code []byte) []string {
+	// The endings are in the order in which the runtime tries them.
+	endings := []string{"/__init__.py", ".py"}
+	if s.Language == JavaScript {
+		endings = []string{"", ".js", "/index.js"}
+	}
+
+	var files []string
+	for _, module := range s.Language.imports(code) {
+		module = resolve(file, module)
+		exists := func(ending string) bool { return s.Files[module+ending] != nil }
+		if i := slices.IndexFunc(endings, exists); i >= 0 {
+			files = append(files, module+endings[i])
+		}
+	}
+	return files
+}
+
+// maxLoaded is how many files are followed through their imports. No real program has more.
+const maxLoaded = 32
+
+// loadedBy returns a file of Python or JavaScript, and those of s.Files that it may import, directly or not. It
+// returns nil for another language.
+func (s *Submission) loadedBy(file string) []string {
+	if !languages[s.Language].loadsByName {
+		return nil
+	}
+
+	loaded := []string{file}
+	for i := 0; i < len(loaded); i++ {
+		for _, imported := range s.importedFiles(loaded[i], s.Language.headOf(s.Files[loaded[i]])) {
+			if len(loaded) < maxLoaded && !slices.Contains(loaded, imported) {
+				loaded = append(loaded, imported)
+			}
+		}
+	}
+	return loaded
 }

@@ -164,21 +164,14 @@ func (s *Submission) OwnMainNote() string {
 		return ""
 	}
 
-	for _, op := range lessonOps {
-		if _, file := s.Language.Function(op); s.Files[path.Join(s.MainPackage, file)] != nil {
-			const format = "%s runs as it is. To use Muster's own main file instead, %smove yours out of the folder."
-			return fmt.Sprintf(format, s.pathOf(s.Language.MainFile()), s.firstSaveWork())
+	_, decoder := s.Language.Function(group.Decode)
+	_, assignor := s.Language.Function(group.Assign)
+	for _, file := range []string{decoder, assignor} {
+		if s.Files[path.Join(s.MainPackage, file)] != nil {
+			const format = "%s runs as it is. To use Muster's own main file instead, copy any work from yours " +
+				"into %s and %s, and then move yours out of the folder."
+			return fmt.Sprintf(format, s.pathOf(s.Language.MainFile()), decoder, assignor)
 		}
 	}
 	return ""
-}
-
-// firstSaveWork returns the words that keep a student from moving work away with the main file, or "".
-func (s *Submission) firstSaveWork() string {
-	if !s.Language.definesExercise(s.Files[s.mainFile()]) {
-		return ""
-	}
-	_, decoder := s.Language.Function(group.Decode)
-	_, assignor := s.Language.Function(group.Assign)
-	return fmt.Sprintf("copy your functions into %s and %s, and then ", decoder, assignor)
 }

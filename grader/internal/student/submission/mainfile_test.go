@@ -125,6 +125,16 @@ func TestOwnMainNoteNeedsTheStartersLayout(t *testing.T) {
 	}
 }
 
+// The functions in a main file of the student's own can have any names.
+func TestOwnMainNoteSavesTheWork(t *testing.T) {
+	files := texts{"main.py": "def share(op):\n    return 1\n", "decode.py": string(Python.Starter()["decode.py"])}
+
+	const want = "copy any work from yours into decode.py and assign.py, and then move yours out"
+	if got := mustRead(t, writeFolder(t, files)).OwnMainNote(); !strings.Contains(got, want) {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestCheckStartersComparesTheMainFile(t *testing.T) {
 	given := string(Go.Starter()["main.go"])
 	for main, want := range map[string]string{

@@ -136,6 +136,33 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 	return Repair{}, false
 }
 
+// WhyNotGraded returns advice if JavaScript cannot import a file because it is in the student's folder, but not
+// among s.Files. name is the last element of the imported path. The result is "" if there is no such file.
+func (s *Submission) WhyNotGraded(name string) string {
+	if s.Language != JavaScript || s.folder == nil {
+		return ""
+	}
+
+	stem := func(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
+	for queue := []*folder{s.folder}; len(queue) > 0; queue = queue[1:] {
+		f := queue[0]
+		for _, file := range f.fileNames() {
+			// TypeScript's own convention imports range.ts as "./range" or "./range.js".
+			isOnlySource := stem(file) == stem(name) && !f.hasFile(stem(file)+".js")
+			switch shown := ShownPath(path.Join(f.path, file)); {
+			case isTypeScript(file) && (file == name || isOnlySource):
+				return fmt.Sprintf(typeScriptAdvice+".", shown)
+			case file == name && !s.Language.needs(file):
+				return shown + " is not graded, so it cannot be imported. Move its code into another .js file."
+			}
+		}
+		for _, inner := range f.folderNames() {
+			queue = append(queue, f.folders[inner])
+		}
+	}
+	return ""
+}
+
 // decoderResultError matches a compile error about s or err, in which main.go keeps the decoder's results.
 var decoderResultError = regexp.MustCompile(`\bmain\.go:.* (?:err |s\.\w+ undefined)`)
 

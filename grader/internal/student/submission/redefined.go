@@ -27,8 +27,6 @@ type Redefinition struct {
 // whatever that imports at its top level, directly or not. It returns nil for a compiled language. So that
 // an upload cannot keep the grader busy, the search ends after maxSource bytes in all.
 func (s *Submission) Redefinitions() []Redefinition {
-	const maxFiles = 32 // No real program has more.
-
 	if s.Language != Python && s.Language != JavaScript {
 		return nil
 	}
@@ -51,8 +49,8 @@ func (s *Submission) Redefinitions() []Redefinition {
 			if !line.isTopLevel && !isPlumbing {
 				continue
 			}
-			for _, imported := range s.importedFiles(file, line) {
-				if len(loaded) < maxFiles && !slices.Contains(loaded, imported) {
+			for _, imported := range s.importedFiles(file, s.Language.certainPart(line)) {
+				if len(loaded) < maxLoaded && !slices.Contains(loaded, imported) {
 					loaded = append(loaded, imported)
 				}
 			}
@@ -174,21 +172,10 @@ func redefinitionsIn(file string, lines []codeLine) []Redefinition {
 	return found
 }
 
-// importedFiles returns those of s.Files that a line of a file imports whenever it runs.
-func (s *Submission) importedFiles(file string, line codeLine) []string {
-	// The endings are in the order in which the runtime tries them.
-	code, endings := line.String(), []string{"/__init__.py", ".py"}
-	if s.Language == JavaScript {
-		code, endings = certainRequire.FindString(code), []string{"", ".js", "/index.js"}
+// certainPart returns the code of a line whose imports happen whenever the line runs.
+func (l Language) certainPart(line codeLine) []byte {
+	if l == JavaScript {
+		return []byte(certainRequire.FindString(line.String()))
 	}
-
-	var files []string
-	for _, module := range s.Language.imports([]byte(code)) {
-		module = resolve(file, module)
-		exists := func(ending string) bool { return s.Files[module+ending] != nil }
-		if i := slices.IndexFunc(endings, exists); i >= 0 {
-			files = append(files, module+endings[i])
-		}
-	}
-	return files
+	return []byte(line.String())
 }

@@ -91,10 +91,19 @@ func checkFile(f *folder, name string, present []Language, isWork func() bool) e
 			file, OriginalName(name))
 	case isUnreadableArchive(name):
 		return NoProgramf("%s is a kind of archive that the grader cannot unpack. Hand in a zip or tar.gz", file)
+	case isTypeScript(name):
+		return NoProgramf(typeScriptAdvice, file)
 	case !isPresent:
 		return NoProgramf("%s is not a program that can be started. %s", file, whatToHandIn)
 	}
 	return nil
+}
+
+// typeScriptAdvice is what a student is told about a file of TypeScript, which the latest Node would run at home.
+const typeScriptAdvice = "%s is TypeScript, which is not graded. Write it in JavaScript"
+
+func isTypeScript(name string) bool {
+	return slices.Contains([]string{".ts", ".mts", ".cts", ".tsx"}, path.Ext(name))
 }
 
 // noteProgram remembers the files of a begun program, so that neither they nor their identical copies count

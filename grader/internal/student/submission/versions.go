@@ -73,6 +73,11 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 			known = append(known, program.Files[program.gradedFile(op)])
 		}
 	}
+	if _, file := s.Language.Function(op); s.UsesStarter() && !s.Language.hasStub(s.Files[file], op) {
+		for _, name := range s.loadedBy(file) { // The starter's file may only pass on the function of another.
+			known = append(known, s.Files[name])
+		}
+	}
 	for _, content := range s.Language.NewFolder() {
 		known = append(known, content)
 	}
@@ -188,7 +193,7 @@ func (s *Submission) uses(name string) bool {
 	case Java:
 		return !s.UsesStarter() // The starter's Main.java calls only the starter's classes.
 	}
-	return s.neededFiles()[name]
+	return slices.Contains(s.loadedBy(s.mainFile()), name)
 }
 
 // OtherVersions returns the files of the upload that seem to have another version of the function for one
@@ -216,6 +221,9 @@ func (u *Upload) OtherVersions(s *Submission, ops []group.Op) (files []string, n
 func (s *Submission) describeVersions(op group.Op, l Language, files []string) string {
 	function, file := l.Function(op)
 	found := fmt.Sprintf("There seems to be a version of %s in %s", function, ListFiles(files))
+	if slices.ContainsFunc(files, isTypeScript) {
+		found += ", but TypeScript is not graded"
+	}
 	if l != s.Language || !s.UsesStarter() {
 		return found + "."
 	}

@@ -113,6 +113,45 @@ func TestMovedFunctionIsNoOtherVersion(t *testing.T) {
 	checkNamed(t, halfFinished(Python, texts{"assign.py": "", "mine.py": mine}), "mine.py")
 }
 
+func TestReexportedFunctionIsNoOtherVersion(t *testing.T) {
+	const module = "export function assignRange() { return 1; }\n"
+	script, python := code(JavaScript, group.Assign, ""), code(Python, group.Assign, "")
+
+	for _, files := range []texts{
+		{"assign.js": `module.exports = require("./range.mjs");`, "range.mjs": module},
+		{"assign.js": `module.exports = require("./range.cjs");`, "range.cjs": script},
+		{"assign.js": `exports.assignRange = (x) => require("./range").assignRange(x);`, "range.js": script},
+		{
+			"assign.js":     `module.exports = require("./lib");`,
+			"lib/index.js":  `export { assignRange } from "./range.mjs";`,
+			"lib/range.mjs": module,
+		},
+	} {
+		checkNamed(t, halfFinished(JavaScript, files), "")
+	}
+	checkNamed(t, halfFinished(Python, texts{
+		"assign.py": "from lib.ranges import assign_range\n", "lib/ranges.py": python, "old.py": python + "\n",
+	}), "old.py")
+
+	// A stub below the import wins.
+	stub := "from ranges import assign_range\n" + string(Python.Starter()["assign.py"])
+	checkNamed(t, halfFinished(Python, texts{"assign.py": stub, "ranges.py": python}), "ranges.py")
+}
+
+func TestTypeScriptIsSaidNotToBeGraded(t *testing.T) {
+	const want = "assign.ts is TypeScript, which is not graded. Write it in JavaScript"
+	files := texts{"assign.ts": "export function assignRange(topics: Topic[]) { return 1; }\n"}
+
+	if _, err := Open(writeFolder(t, files)); !strings.HasSuffix(fmt.Sprint(err), want) {
+		t.Errorf("alone: got %v", err)
+	}
+	u := mustOpen(t, writeFolder(t, halfFinished(JavaScript, files)))
+	_, note := u.OtherVersions(u.Programs[0], lessonOps)
+	if !strings.Contains(note, "assign.ts, but TypeScript is not graded; the place") {
+		t.Errorf("beside a program: got %q", note)
+	}
+}
+
 func TestVersionBesideAWrittenFunctionIsNamed(t *testing.T) {
 	for l := range Other {
 		_, file := l.Function(group.Assign)
