@@ -6,11 +6,14 @@ import (
 	"fmt"
 	"slices"
 
+	"golang.org/x/sync/errgroup"
+
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/symptom"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/text"
 )
 
@@ -41,8 +44,8 @@ func compareLevels(a, b diagnosis) int {
 }
 
 // problemsOf turns diagnoses into problems. If several diagnoses are about the same bug, it keeps only the
-// first. failed has the failed rules of all parts.
-func problemsOf(ctx context.Context, diagnoses []diagnosis, failed []FailedRule) []Problem {
+// first. failed has the failed rules of all parts. The cases have what the program prints once printing has ended.
+func problemsOf(ctx context.Context, diagnoses []diagnosis, failed []FailedRule, printing *errgroup.Group) []Problem {
 	var problems []Problem
 	seen := map[bug]bool{}
 	for _, d := range diagnoses {
@@ -55,10 +58,28 @@ func problemsOf(ctx context.Context, diagnoses []diagnosis, failed []FailedRule)
 			p.Lesson = d.lesson(failed)
 			p.reword(d.part.Course)
 			problems = append(problems, p)
+			if p.Case != nil {
+				d.part.addPrinted(ctx, p.Case, printing)
+			}
 		}
 		seen[d.bug()] = true
 	}
 	return problems
+}
+
+// addPrinted starts a goroutine in printing, which adds to a drawing what the program prints for its case. That
+// takes a process of its own, for which the other explanations need not wait.
+func (p *Part) addPrinted(ctx context.Context, drawing *Drawing, printing *errgroup.Group) {
+	target, limits, c := p.target, p.session.limits, drawing.Origin
+	printing.Go(func() error {
+		return panics.Try(func() error {
+			printed, isCut := target.Printed(ctx, limits, c.Request)
+			if c.Got.Fault == nil || c.Got.Fault.Quote != printed {
+				drawing.Printed, drawing.PrintsMore = printed, isCut
+			}
+			return nil
+		})
+	})
 }
 
 // A bug identifies what a diagnosis is about. One id can have several titles, such as one for each
@@ -322,10 +343,6 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 		return p
 	}
 	p.Case = NewDrawing(c)
-	printed, isCut := d.part.target.Printed(ctx, d.part.session.limits, c.Request)
-	if c.Got.Fault == nil || c.Got.Fault.Quote != printed {
-		p.Case.Printed, p.Case.PrintsMore = printed, isCut
-	}
 	if d.Misreading != nil {
 		p.Case.Bytes.markTaken(d.Misreading)
 		p.WhyRuleFails = d.whyRuleFails()

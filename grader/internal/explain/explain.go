@@ -11,9 +11,12 @@
 package explain
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"slices"
+
+	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/counterexample"
@@ -105,6 +108,10 @@ const (
 //
 // If a panic occurs, Problems returns an error, but still returns at least one failing case.
 func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
+	const maxPrinting = 2 // Each of these processes may fill its memory.
+
+	var printing errgroup.Group
+	printing.SetLimit(maxPrinting)
 	err = panics.Try(func() error {
 		var diagnoses, unwritten []diagnosis
 		var failed []FailedRule
@@ -131,12 +138,13 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 		slices.SortStableFunc(unwritten, compareLevels)
 		diagnoses = append(diagnoses, unwritten...)
 
-		if problems = problemsOf(ctx, diagnoses, failed); problems != nil {
+		if problems = problemsOf(ctx, diagnoses, failed, &printing); problems != nil {
 			diagnoses[0].addHelp(ctx, &problems[0], tracing)
 		}
 		return nil
 	})
 
+	err = cmp.Or(err, printing.Wait())
 	if err != nil && problems == nil {
 		problems = fallbackProblems(parts)
 	}
