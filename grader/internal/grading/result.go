@@ -42,8 +42,8 @@ type ruleResult struct {
 	// stoppedBy is report.Crash or report.Timeout if one of these has ended the rule, and otherwise "".
 	stoppedBy string
 
-	// isRunaway is true if the rule has ended at a timeout or a like limit; see the function isRunaway.
-	isRunaway bool
+	// ranAway is true if the rule has ended at a timeout or a like limit; see isRunaway.
+	ranAway bool
 }
 
 type testResult struct {

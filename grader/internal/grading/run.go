@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/course"
-	"muster/grader/internal/explain"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/panics"
@@ -51,7 +51,7 @@ func runRule(
 				if answer.HasFault(group.TimedOut) {
 					result.stoppedBy = report.Timeout
 				}
-				result.isRunaway = isRunaway(request, answer)
+				result.ranAway = isRunaway(request, answer)
 				return result, nil
 			}
 			if test.status != report.Passed {
@@ -122,52 +122,58 @@ func (a *attempt) runLevel(ctx context.Context, leader group.Leader, level *leve
 // a rule without points, if the level also has rules with points: those must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
-	return a.Mode == Practice && isShown && result.isRunaway
+	return a.Mode == Practice && isShown && result.ranAway
 }
 
 // runLevels runs levels concurrently, each with its own process. The first error ends them all.
 func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, rules ruleSet) error {
 	running, ctx := errgroup.WithContext(ctx)
-	begin := func(level *levelResult, leader explain.Session) {
-		running.Go(func() error {
-			defer leader.Close()
-			return panics.Try(func() error { return a.runLevel(ctx, leader, level, rules) })
-		})
-	}
-
 	var strategies []*levelResult
 	for _, level := range levels {
 		if level.Op().IsStrategy() && rules == visibleRules {
 			strategies = append(strategies, level)
-		} else {
-			begin(level, a.target.Start(a.Limits))
+			continue
 		}
+		running.Go(recovering(func() error {
+			leader := a.target.Start(a.Limits)
+			defer leader.Close()
+			return a.runLevel(ctx, leader, level, rules)
+		}))
 	}
-	running.Go(func() error {
-		return panics.Try(func() error {
-			a.beginStrategies(ctx, strategies, begin)
-			return nil
-		})
-	})
+	if strategies != nil {
+		running.Go(recovering(func() error { return a.runStrategies(ctx, strategies) }))
+	}
 	return running.Wait()
 }
 
-// beginStrategies calls begin for each level that counts, or whose strategy the program implements. A program that
-// ignores the requested strategy answers with a range assignment, and has not begun the level. That is the usual
-// case, so the process of a level that does not run is used for the next one.
-func (a *attempt) beginStrategies(
-	ctx context.Context, levels []*levelResult, begin func(*levelResult, explain.Session),
-) {
+// runStrategies runs the visible rules of each level that counts, or whose strategy the program implements.
+//
+// A program that ignores the requested strategy answers with a range assignment, and has not begun the level. Most
+// programs ignore all strategies, so one process tries one after the other. It stays with the first level that has
+// to run, and each later level gets a process of its own.
+func (a *attempt) runStrategies(ctx context.Context, levels []*levelResult) error {
 	leader := a.target.Start(a.Limits)
-	defer func() { leader.Close() }()
+	defer leader.Close()
 
-	for _, level := range levels {
+	running, ctx := errgroup.WithContext(ctx)
+	for i, level := range levels {
 		level.ignored = !Implements(ctx, leader, level.Op())
-		if level.Counts() || !level.ignored {
-			begin(level, leader)
-			leader = a.target.Start(a.Limits)
+		if level.ignored && !level.Counts() {
+			continue
 		}
+
+		running.Go(recovering(func() error { return a.runLevel(ctx, leader, level, visibleRules) }))
+		for later := range slices.Chunk(levels[i+1:], 1) {
+			running.Go(recovering(func() error { return a.runStrategies(ctx, later) }))
+		}
+		break
 	}
+	return running.Wait()
+}
+
+// recovering returns a function like f, which returns a panic as an error.
+func recovering(f func() error) func() error {
+	return func() error { return panics.Try(f) }
 }
 
 // splitLevels divides the levels into those with at least one rule that counts, and the rest.

@@ -4,6 +4,7 @@ trace.go describes the events. The student's modules are rewritten as they are i
 """
 
 import ast
+import enum
 import importlib.machinery
 import io
 import os
@@ -83,6 +84,8 @@ def show(value, depth=0):
     if isinstance(value, (bytes, bytearray, memoryview)):
         data = bytes(value[:MAX_LENGTH])
         return repr(data) if data.isalnum() or not data else sequence("[]", bytes(value), "{:02x}".format, " ")
+    if isinstance(value, enum.Enum):
+        return f"{type(value).__name__}.{fields.get('_name_')}"
     if type(value).__name__ == "Member" and "id" in fields:  # The failing case shows the other fields.
         ids = [attribute(item) for item in fields.items() if item[0] in ("id", "instance_id")]
         return f"Member({', '.join(ids)}, ...)"

@@ -232,6 +232,15 @@ def decode_subscription(b): » b=[00 01]
     return double(table[read(b)]), [], None » returns (0, [], None)
 `,
 
+		"enum": `import enum
+
+Size = enum.Enum("Size", "SHORT LONG") »
+
+def decode_subscription(b): » b=[00 01]
+    size = Size.LONG » size=Size.LONG
+    return 0, [], None » returns (0, [], None)
+`,
+
 		"slots": `from dataclasses import dataclass
 
 @dataclass(slots=True)

@@ -73,8 +73,8 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 			known = append(known, program.Files[program.gradedFile(op)])
 		}
 	}
-	if _, file := s.Language.Function(op); s.UsesStarter() && !s.Language.hasStub(s.Files[file], op) {
-		for _, name := range s.loadedBy(file) { // The starter's file may only pass on the function of another.
+	if _, file := s.Language.Function(op); s.UsesStarter() && s.Language.passesOn(s.Files[file], op) {
+		for _, name := range s.loadedBy(file) {
 			known = append(known, s.Files[name])
 		}
 	}
@@ -97,6 +97,13 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 		}
 	}
 	return versions
+}
+
+// passesOn reports whether a file seems to take the function for op from another: it has no such function, or
+// calls another module's.
+func (l Language) passesOn(content []byte, op group.Op) bool {
+	function, _ := l.Function(op)
+	return !l.defines(content, function) || bytes.Contains(content, []byte("."+function+"("))
 }
 
 // isComplete reports whether the program is complete. If not, it may be a single corrected file, and its

@@ -133,6 +133,10 @@ func TestReexportedFunctionIsNoOtherVersion(t *testing.T) {
 		"assign.py": "from lib.ranges import assign_range\n", "lib/ranges.py": python, "old.py": python + "\n",
 	}), "old.py")
 
+	// A file from which only a helper is imported may still have another version.
+	own := "from final import order\n" + python
+	checkNamed(t, halfFinished(Python, texts{"assign.py": own, "final.py": python + "\n"}), "final.py")
+
 	// A stub below the import wins.
 	stub := "from ranges import assign_range\n" + string(Python.Starter()["assign.py"])
 	checkNamed(t, halfFinished(Python, texts{"assign.py": stub, "ranges.py": python}), "ranges.py")
