@@ -149,7 +149,8 @@ func TestTypeScriptIsSaidNotToBeGraded(t *testing.T) {
 	if _, err := Open(writeFolder(t, files)); !strings.HasSuffix(fmt.Sprint(err), want) {
 		t.Errorf("alone: got %v", err)
 	}
-	u := mustOpen(t, writeFolder(t, halfFinished(JavaScript, files)))
+	t.Chdir(writeFolder(t, halfFinished(JavaScript, files))) // The note would cut a long path.
+	u := mustOpen(t, ".")
 	_, note := u.OtherVersions(u.Programs[0], lessonOps)
 	if !strings.Contains(note, "assign.ts, but TypeScript is not graded; the place") {
 		t.Errorf("beside a program: got %q", note)
