@@ -52,9 +52,11 @@ func (t tree) parseFiles() ([]*parsedFile, error) {
 		if path.Ext(f.name) != ".feature" {
 			continue
 		}
+
+		shown, source := path.Join(t.name, f.name), withValidComments(f.content)
 		parsing.Go(func() error {
 			return panics.Try(func() error {
-				f.feature, f.diagnostics = scenario.ParseFeature(path.Join(t.name, f.name), withValidComments(f.content))
+				f.feature, f.diagnostics = scenario.ParseFeature(shown, source)
 				return nil
 			})
 		})

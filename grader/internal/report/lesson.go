@@ -35,8 +35,8 @@ type lesson struct {
 
 // These parse and render the exercise, which has tables.
 var (
-	markdownParser   = parser.New(parser.WithExtensions(extension.TableParser))
-	markdownRenderer = html.New(html.WithExtensions(extension.TableHTMLRenderer))
+	markdownParser   = parser.New(parser.WithExtensions(extension.NewTableParser()))
+	markdownRenderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()))
 )
 
 // focusable lets the keyboard reach the boxes that may scroll. In the exercise's own text, < is escaped.

@@ -22,7 +22,7 @@ func TestSummaryIsHarmless(t *testing.T) {
 
 	for name, r := range samples() {
 		source := []byte(written(t, with(WriteSummary, "https://example.org/"), r))
-		document := parser.New(parser.WithExtensions(extension.GFMParser)).Parse(source)
+		document := parser.New(parser.WithExtensions(extension.NewGFMParser())).Parse(source)
 
 		var links, headings int
 		var code string

@@ -158,8 +158,8 @@ var startersCode = sync.OnceValue(func() map[sourceKey]func() []byte {
 	all := map[sourceKey]func() []byte{}
 	for l := range Other {
 		for name, content := range l.Starter() {
-			token := tokenIn(name)
-			all[sourceKey{token, string(content)}] = sync.OnceValue(func() []byte { return dropComments(token, content) })
+			key := sourceKey{token: tokenIn(name), content: string(content)}
+			all[key] = sync.OnceValue(func() []byte { return dropComments(key.token, content) })
 		}
 	}
 	return all
