@@ -173,7 +173,11 @@ func (e entry) baseFor(r result, p Permissions) base {
 
 // follow returns the entry that is to take the place of e.
 func (e entry) follow(r result, p Permissions) entry {
+	earlier := e.on(r)
 	e.base = e.baseFor(r, p)
+	if e.Owner == person { // What they have entered is still for the course of that time.
+		e.Points, e.IsOutgrown = earlier.Points, earlier.IsOutgrown
+	}
 	e.Value, _ = r.adjust(e.Score)
 
 	isWaived := e.HasReplacedZero && e.Score != empty && !e.isMusters(r)

@@ -48,19 +48,13 @@ type Plan struct {
 // which the file to import counts as written.
 func (r *Register) Plan(grades map[string]Grade, allowed Permissions, now time.Time) *Plan {
 	p := &Plan{
-		History: r.History, register: r, allowed: allowed, grades: grades,
+		register: r, allowed: allowed, grades: grades,
 		decisions: map[*Student]decision{}, pages: map[string]givenPage{},
 	}
+	cells := r.cells()
+	p.History = r.historyOnScale(cells).withImports(cells).withoutWaitingPages()
 	p.History.Known = r.known()
 	p.History.Adjustments, p.Outdated = r.recordAdjustments()
-
-	cells := map[string]shownCell{}
-	for _, s := range r.students {
-		if s.hasRow {
-			cells[s.Key] = r.cellOf(s)
-		}
-	}
-	p.History = p.History.withMaximum(r.scale.Maximum, cells).withImports(cells).withoutWaitingPages()
 	p.rows = maps.Clone(p.History.Rows)
 
 	for _, s := range r.students {
@@ -105,6 +99,17 @@ func (p *Plan) resultOf(s *Student) result {
 	return result{
 		Scale: r.scale, program: r.scale.earned(p.grades[s.Upload]), adjustments: s.adjustments, points: r.Points,
 	}
+}
+
+// cells returns the cells of the gradebook, keyed by Student.Key.
+func (r *Register) cells() map[string]shownCell {
+	cells := map[string]shownCell{}
+	for _, s := range r.students {
+		if s.hasRow {
+			cells[s.Key] = r.cellOf(s)
+		}
+	}
+	return cells
 }
 
 // cellOf returns a student's cell. Without a gradebook, everybody has an empty one.

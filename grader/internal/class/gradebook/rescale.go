@@ -9,7 +9,8 @@ import (
 
 // An instructor may change an assignment's maximum during a term. Two things then change their scale, each in
 // its own way. A base knows the scale on which it was earned, and is converted whenever it is used. The values
-// of the cells are converted once, and only if the platform has done that too, as Moodle offers to.
+// of the cells are converted once, and only if the platform has done that too, as Moodle offers to. If it has not,
+// a person's score that lies under a set is converted like a base, since nobody else can reach it there.
 
 // A base is a program's score, to which the adjustments are applied.
 type base struct {
@@ -71,13 +72,40 @@ func (v value) times(factor float64, expected value) value {
 	return plain(round(score*factor, decimals))
 }
 
-// withMaximum returns h as it is in a gradebook with the given maximum and cells, which are keyed by Student.Key.
-func (h History) withMaximum(maximum float64, cells map[string]shownCell) History {
-	factor := maximum / cmp.Or(h.Scale.Maximum, maximum)
-	if factor == 1 || !h.isRescaled(factor, cells) {
+// historyOnScale returns the History as it is on the scale of this run. cells is keyed by Student.Key.
+func (r *Register) historyOnScale(cells map[string]shownCell) History {
+	h, factor := r.History, r.factor()
+	switch {
+	case factor == 1:
 		return h
+	case h.isRescaled(factor, cells):
+		return h.rescaled(factor, cells)
 	}
+	return h.withReplacedOn(result{Scale: r.scale, points: r.Points})
+}
 
+// factor returns the ratio of the gradebook's maximum to that of the last run. It is 1 in a first run.
+func (r *Register) factor() float64 {
+	return r.scale.Maximum / cmp.Or(r.History.Scale.Maximum, r.scale.Maximum)
+}
+
+// withReplacedOn returns h with each entered score that its cell no longer shows on the scale of a result.
+func (h History) withReplacedOn(r result) History {
+	h.Rows = maps.Clone(h.Rows)
+	for key, row := range h.Rows {
+		h.Rows[key] = row.withEach(func(e *entry) {
+			if e.Entered != e.Value {
+				replaced := e.base
+				replaced.Score, replaced.Maximum = e.Entered, h.Scale.Maximum
+				e.Entered = replaced.on(r).Score
+			}
+		})
+	}
+	return h
+}
+
+// rescaled returns h after the platform has multiplied its scores by a factor.
+func (h History) rescaled(factor float64, cells map[string]shownCell) History {
 	rescale := func(key string, v value) value { return v.times(factor, cells[key].value) }
 	h.Rows, h.Files = maps.Clone(h.Rows), slices.Clone(h.Files)
 	for key, row := range h.Rows {
@@ -96,19 +124,25 @@ func (h History) withMaximum(maximum float64, cells map[string]shownCell) Histor
 }
 
 // isRescaled reports whether the platform has multiplied its scores by a factor. It does so with all or none, so
-// the majority decides. A cell that fits only the other case is a person's.
+// the majority decides. Only Muster's scores count, since an instructor converts their own by hand. A cell that
+// fits only the other case is a person's.
 func (h History) isRescaled(factor float64, cells map[string]shownCell) bool {
 	lead := 0
 	for key, c := range cells {
-		isRescaled := func(e entry) bool { return c.shows(e.Value.times(factor, c.value)) }
-		if slices.ContainsFunc(h.Rows[key].Entries, isRescaled) {
+		scores := scoresAmong(h.Rows[key].Entries)
+		if c.showsConverted(scores, factor) {
 			lead++
 		}
-		if slices.ContainsFunc(h.Rows[key].Entries, c.showsEntry) {
+		if slices.ContainsFunc(scores, c.showsEntry) {
 			lead--
 		}
 	}
 	return lead > 0
+}
+
+// showsConverted reports whether the cell shows the value of one of the entries, multiplied by a factor.
+func (c shownCell) showsConverted(entries []entry, factor float64) bool {
+	return slices.ContainsFunc(entries, func(e entry) bool { return c.shows(e.Value.times(factor, c.value)) })
 }
 
 // rewritten returns s with the amounts that the instructor has converted by a factor, so that they are no new sets.

@@ -82,6 +82,11 @@ func (e entry) hasSameValue(other entry) bool { return e.Value == other.Value }
 // isScore reports whether the value is a score that Muster has worked out.
 func (e entry) isScore() bool { return e.Value != empty && e.Value != e.Entered }
 
+// scoresAmong returns the entries whose values Muster has worked out.
+func scoresAmong(entries []entry) []entry {
+	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.isScore() })
+}
+
 type owner string
 
 const (
