@@ -84,23 +84,39 @@ func (r *Run) isSameAssignment() bool {
 	return !r.register.HasTeams() || r.history.Gradebook.HasScores()
 }
 
-// aboutScale returns a question if the scale has changed since some adjustments were written.
+// aboutScale returns a question if the maximum has changed, and there are numbers that Muster does not convert.
 func (r *Run) aboutScale() []cli.Question {
-	lines, was := r.register.Rescaled()
-	if lines == nil {
-		return nil
+	var facts, remedies []string
+	if lines, was := r.register.UnconvertedAmounts(); lines != nil {
+		var places []string
+		for _, line := range lines {
+			places = append(places, fmt.Sprint("line ", line))
+		}
+		facts = append(facts, fmt.Sprintf(
+			"%s: %s: the amount was written for a scale of %v points, and would now count in one of %v.",
+			r.path(adjustmentsFile), text.Enumerate(places), was, r.register.Maximum()))
+		remedies = append(remedies, "convert the amounts, or write them as percentages")
 	}
 
-	var places []string
-	for _, line := range lines {
-		places = append(places, fmt.Sprint("line ", line))
+	if scores, was := r.register.UnconvertedScores(); scores != nil {
+		var named []string
+		for _, score := range scores {
+			named = append(named, score.Detail+" for "+score.Name)
+		}
+		facts = append(facts, fmt.Sprintf(
+			"The maximum has changed from %v to %v points, and Muster converts no score that it has not written: %s.",
+			was, r.register.Maximum(), strings.Join(named, "; ")))
+		remedies = append(remedies, "convert the scores in your platform, and download the gradebook again")
+	}
+
+	if facts == nil {
+		return nil
 	}
 	return []cli.Question{{
-		Name: ConfirmScale,
-		Facts: fmt.Sprintf("%s: %s: the amount was written for a scale of %v points, and would now count in one of %v.",
-			r.path(adjustmentsFile), text.Enumerate(places), was, r.register.Maximum()),
-		Ask:   "Is each amount correct on the new scale too?",
-		IfNot: "convert the amounts, or write them as percentages",
+		Name:  ConfirmScale,
+		Facts: strings.Join(facts, " "),
+		Ask:   "Is each number correct on the new scale too?",
+		IfNot: strings.Join(remedies, ". Then "),
 	}}
 }
 

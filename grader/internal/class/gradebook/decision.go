@@ -23,6 +23,9 @@ type decision struct {
 	// before and after are what the cell holds before the import and after it.
 	before, after value
 
+	// converted is what a new maximum alone makes of before, if the cell is written.
+	converted value
+
 	// due is what the adjustments make of base, which is the program's score or a higher one that is kept.
 	// The cell gets it unless the reason is against that.
 	base, due value
@@ -144,7 +147,7 @@ func (d *decision) write(from, to entry, r result, why reason) {
 		}
 	}
 
-	d.action, d.reason, d.after = write, why, to.Value
+	d.action, d.reason, d.after, d.converted = write, why, to.Value, from.converted(r, to.Value)
 	d.history = d.history.withLatest(from).withLatest(to)
 }
 
@@ -221,9 +224,9 @@ func whyChanged(from, to entry, r result) reason {
 		return restored
 	case from.Owner != muster && from.Value == from.Entered:
 		return replaced
-	case from.Maximum != 0 && from.Maximum != r.Maximum:
+	case to.Value == from.converted(r, to.Value):
 		return converted
-	case to.Value.isBelow(from.Value):
+	case to.Value.isBelow(from.converted(r, to.Value)):
 		return lowered
 	}
 	return raised

@@ -39,7 +39,7 @@ type Outcome struct {
 	Raised   []Remark `json:"raised"`
 	Replaced []Remark `json:"replaced"`
 
-	// Converted lists the cells that have a score of Muster's for another maximum, and get one for this.
+	// Converted lists the cells that have a score of Muster's for another maximum, and change for no other reason.
 	Converted []Remark `json:"converted,omitempty"`
 
 	// Waived lists the cells that have the program's score, although the adjustment that had replaced the
@@ -150,6 +150,8 @@ func (a *accountant) aboutCell(s *Student, d decision) Remark {
 	scale := a.register.scale
 	change := fmt.Sprintf("was %s, is now %s", scale.inWords(d.before), scale.format(d.after))
 	switch {
+	case (d.reason == raised || d.reason == lowered) && d.converted != d.before:
+		return s.remark(change + " (the new maximum alone gives " + scale.format(d.converted) + ")")
 	case d.action == write && d.isMusters:
 		return s.remark(change)
 	case d.action == write:

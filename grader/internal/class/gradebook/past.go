@@ -33,9 +33,9 @@ func (a Adjustment) setKey(s *Student) string {
 	return fmt.Sprint(text.Fold(cmp.Or(cmp.Or(s.IDs...), s.label())), ": ", a.effect(), ": ", a.reason)
 }
 
-// Rescaled returns the lines of the adjustments whose points were meant for another scale, and the maximum
-// of that scale.
-func (r *Register) Rescaled() (lines []int, was float64) {
+// UnconvertedAmounts returns the lines of the adjustments whose points were meant for another scale, and the maximum
+// of that scale. Those of students who have left are among them, since the next download may have their rows.
+func (r *Register) UnconvertedAmounts() (lines []int, was float64) {
 	past := r.History.Adjustments
 	if past.Maximum == 0 || past.Maximum == r.scale.Maximum {
 		return nil, 0
@@ -43,7 +43,7 @@ func (r *Register) Rescaled() (lines []int, was float64) {
 
 	for _, a := range r.adjustments {
 		isOld := past.Rows == nil || slices.Contains(past.Rows, a.key())
-		if isOld && a.amount != 0 && !a.isPercent && !slices.Contains(r.unused, a) {
+		if isOld && a.amount != 0 && !a.isPercent {
 			lines = append(lines, a.line)
 		}
 	}

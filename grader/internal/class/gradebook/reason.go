@@ -8,7 +8,7 @@ const (
 	filled    reason = iota // It is empty.
 	raised                  // It has a lower score of Muster's.
 	lowered                 // It has a higher score of Muster's.
-	converted               // It has a score of Muster's for another maximum.
+	converted               // It has the same score of Muster's, but for another maximum.
 	replaced                // It has somebody else's score.
 	restored                // It gets back the score that a deleted adjustment had replaced.
 	retried                 // An import has left it as it was, and the permissions allow another try.

@@ -25,25 +25,33 @@ type base struct {
 	IsOutgrown bool `json:"outgrown,omitempty"`
 }
 
-// on returns b on the scale of a result. The score keeps its share of the maximum: 20 of 20 becomes 100 of 100.
-// But if the course has grown along with the maximum, nobody has earned the new points yet, and the score keeps
-// its own: 80 of 100 becomes 80 of 109. A maximum that grows later counts only if it catches up with the course.
-// Any other is merely a new unit.
+// on returns b on the scale of a result.
 func (b base) on(r result) base {
+	if b.Maximum == r.Maximum {
+		b.IsOutgrown = b.growthTo(r) > 1
+		return b
+	}
+	return base{Score: b.Score.times(b.factorTo(r), r.program), Maximum: r.Maximum, Points: r.points}
+}
+
+// factorTo returns the factor that converts b to the maximum of a result. The score keeps its share of the maximum:
+// 20 of 20 becomes 100 of 100. But if the course has grown along with the maximum, nobody has earned the new points
+// yet, and the score keeps its own: 80 of 100 becomes 80 of 109. A maximum that grows later counts only if it
+// catches up with the course. Any other is merely a new unit.
+func (b base) factorTo(r result) float64 {
 	// nearly allows for a round maximum, such as 22 in place of 21.8.
 	const nearly = 1.05
 
-	growth := float64(r.points) / float64(cmp.Or(b.Points, r.points, 1))
-	if b.Maximum == r.Maximum {
-		b.IsOutgrown = growth > 1
-		return b
-	}
-
-	factor := r.Maximum / cmp.Or(b.Maximum, r.Maximum)
+	factor, growth := r.Maximum/cmp.Or(b.Maximum, r.Maximum), b.growthTo(r)
 	if factor > 1 && growth > 1 && (!b.IsOutgrown || factor < nearly*growth) {
-		factor = max(1, factor/growth)
+		return max(1, factor/growth)
 	}
-	return base{Score: b.Score.times(factor, r.program), Maximum: r.Maximum, Points: r.points}
+	return factor
+}
+
+// growthTo returns the factor by which the course has grown since b was earned.
+func (b base) growthTo(r result) float64 {
+	return float64(r.points) / float64(cmp.Or(b.Points, r.points, 1))
 }
 
 // lowestBase returns the lowest base of some entries, on the scale of a result. An empty one is the lowest.
@@ -65,12 +73,14 @@ func (v value) times(factor float64, expected value) value {
 		return v
 	}
 
-	rounding := (factor + 1) * math.Pow10(-decimals) / 2
-	if other, ok := expected.number(); ok && math.Abs(other-score*factor) < rounding {
+	if other, ok := expected.number(); ok && math.Abs(other-score*factor) < roundingAt(factor) {
 		return expected
 	}
 	return plain(round(score*factor, decimals))
 }
+
+// roundingAt returns the most that a score changes by being rounded both before and after it is multiplied.
+func roundingAt(factor float64) float64 { return (factor + 1) * math.Pow10(-decimals) / 2 }
 
 // historyOnScale returns the History as it is on the scale of this run. cells is keyed by Student.Key.
 func (r *Register) historyOnScale(cells map[string]shownCell) History {
@@ -81,7 +91,7 @@ func (r *Register) historyOnScale(cells map[string]shownCell) History {
 	case h.isRescaled(factor, cells):
 		return h.rescaled(factor, cells)
 	}
-	return h.withReplacedOn(result{Scale: r.scale, points: r.Points})
+	return h.unrescaled(result{Scale: r.scale, points: r.Points})
 }
 
 // factor returns the ratio of the gradebook's maximum to that of the last run. It is 1 in a first run.
@@ -89,11 +99,13 @@ func (r *Register) factor() float64 {
 	return r.scale.Maximum / cmp.Or(r.History.Scale.Maximum, r.scale.Maximum)
 }
 
-// withReplacedOn returns h with each entered score that its cell no longer shows on the scale of a result.
-func (h History) withReplacedOn(r result) History {
+// unrescaled returns h after a new maximum that has left the cells as they were. Each entered score that its cell
+// no longer shows is on the scale of a result.
+func (h History) unrescaled(r result) History {
 	h.Rows = maps.Clone(h.Rows)
 	for key, row := range h.Rows {
 		h.Rows[key] = row.withEach(func(e *entry) {
+			e.rescaledBy = 1
 			if e.Entered != e.Value {
 				replaced := e.base
 				replaced.Score, replaced.Maximum = e.Entered, h.Scale.Maximum
@@ -111,7 +123,7 @@ func (h History) rescaled(factor float64, cells map[string]shownCell) History {
 	for key, row := range h.Rows {
 		row.Last = rescale(key, row.Last)
 		h.Rows[key] = row.withEach(func(e *entry) {
-			e.Value, e.Entered = rescale(key, e.Value), rescale(key, e.Entered)
+			e.Value, e.Entered, e.rescaledBy = rescale(key, e.Value), rescale(key, e.Entered), factor
 		})
 	}
 	for i, file := range h.Files {

@@ -75,6 +75,10 @@ type entry struct {
 
 	// IsImported is true if Value was in a file that has been imported.
 	IsImported bool `json:"imported,omitempty"`
+
+	// rescaledBy is the factor by which the platform has multiplied Value. It is 0 unless this run has found a
+	// new maximum.
+	rescaledBy float64
 }
 
 func (e entry) hasSameValue(other entry) bool { return e.Value == other.Value }
