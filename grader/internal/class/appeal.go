@@ -26,6 +26,10 @@ type Appeal struct {
 
 	// Adjustments says how the last run has adjusted the score; see gradebook.Standing.Steps.
 	Adjustments []string
+
+	// InGradebook has the gradebook.History.ScoreInWords of the student, or of each member of the team. It is nil
+	// without a gradebook.
+	InGradebook []string
 }
 
 // Appeal finds a student, by an id or a name, in the store and in an export. It writes nothing.
@@ -34,11 +38,12 @@ func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
 	if err != nil {
 		return nil, err
 	}
-	name, err := register.UploadOf(student)
+	authors, err := register.Authors(student)
 	if err != nil {
 		return nil, fmt.Errorf("in %s, %w", s.Dir, err)
 	}
 
+	name := authors[0].Upload
 	graded := s.storedUpload(name)
 	i := all.Find(graded)
 	if i < 0 {
@@ -58,6 +63,11 @@ func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
 	for _, e := range cmp.Or(s.previousSummary(), summary.New()).Submissions {
 		if e.Name == name {
 			a.Adjustments = e.Steps
+		}
+	}
+	for _, author := range authors {
+		if words := register.History.ScoreInWords(author); words != "" {
+			a.InGradebook = append(a.InGradebook, words)
 		}
 	}
 	return a, nil

@@ -2,6 +2,7 @@ package class
 
 import (
 	"fmt"
+	"slices"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
@@ -25,9 +26,9 @@ func (s Store) storedUpload(name string) export.Upload {
 	return stored.Uploads[stored.Find(export.Upload{Name: name})]
 }
 
-// Students returns everybody in the results or the last gradebook. If typed is not "", it returns only the student or
-// the team with that id or name.
-func (s Store) Students(typed string) ([]*gradebook.Student, error) {
+// Students returns everybody in the last gradebook or in one of some exports, and everybody else in the results who
+// has not left. If typed is not "", it returns the student or the team with that id or name.
+func (s Store) Students(typed string, exports []export.Roster) ([]gradebook.Student, error) {
 	register, err := s.storedRegister()
 	if err != nil {
 		return nil, err
@@ -36,7 +37,17 @@ func (s Store) Students(typed string) ([]*gradebook.Student, error) {
 	if err != nil {
 		return nil, fmt.Errorf("in %s, %w", s.Dir, err)
 	}
-	return students, nil
+
+	// A filtered download looks like leaving, so only an export can show that somebody is gone.
+	return slices.DeleteFunc(students, func(student gradebook.Student) bool {
+		return typed == "" && student.HasLeft && !s.isExported(student.Upload, exports)
+	}), nil
+}
+
+// isExported reports whether one of some exports has a Student.Upload, or a later one that takes its place.
+func (s Store) isExported(name string, exports []export.Roster) bool {
+	hasIt := func(all export.Roster) bool { return all.Find(s.storedUpload(name)) >= 0 }
+	return name != "" && slices.ContainsFunc(exports, hasIt)
 }
 
 // A GradedUpload is an upload with a stored result.

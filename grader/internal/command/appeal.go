@@ -145,6 +145,9 @@ func writeComparison(w io.Writer, a *class.Appeal, r *report.Report, changes []c
 	if a.Adjustments != nil {
 		s.Wrap("", "In the last run, the score was adjusted: "+strings.Join(a.Adjustments, " "))
 	}
+	if a.InGradebook != nil {
+		s.Wrap("", "In the gradebook, once the last run is imported, "+text.Enumerate(a.InGradebook)+".")
+	}
 
 	if now == stored {
 		s.Wrap("", fmt.Sprintf("%s gets the stored score again: %s.", a.Upload.Name, now))

@@ -200,9 +200,13 @@ func (h *handoutCommand) loadPublished() (*course.Course, error) {
 	return grading.LoadCourse(course.Sources{Features: filepath.Join(h.Dir, "features")})
 }
 
-// earlierHandouts returns the courses that were handed out before this run. If the course's folder remembers none,
-// the handout itself may still show the last.
+// earlierHandouts returns the courses that the students of this handout may have had before. A new handout is for
+// another class, which has had none. If the course's folder remembers none, the handout itself may still show the last.
 func (h *handoutCommand) earlierHandouts(whole *course.Course) course.Handouts {
+	if h.LastBuild() == "" { // A run that was killed may have begun the handout, but none has finished it.
+		return nil
+	}
+
 	earlier := whole.ReadHandouts()
 	if earlier == nil && h.IsComplete() {
 		if last, err := h.loadPublished(); err == nil {

@@ -15,9 +15,9 @@ import (
 // handoutsFile lies beside the folder features. It has the course's Handouts, and is not for students.
 const handoutsFile = ".handout-courses"
 
-// Handouts lists the courses that were handed out from a folder, each once, with the latest last. A record of submit
-// names its course only by a checksum. The list tells an earlier handout, which a student has not updated, from the
-// handout of another course.
+// Handouts lists the courses that were handed out from a folder since its newest handout was created, each once, with
+// the latest last. A record of submit names its course only by a checksum. The list tells an earlier handout, which a
+// student has not updated, from the handout of another course.
 type Handouts []HandedOut
 
 // HandedOut identifies a course that students have received.

@@ -56,7 +56,7 @@ var (
 // NewSitting returns the sitting of a class, whose uploads are in some exports. Unless only is "", the sitting is for
 // the student or the team with that name or id.
 func NewSitting(q *Quiz, store *class.Store, exports []export.Roster, only string) (*Sitting, error) {
-	students, err := store.Students(only)
+	students, err := store.Students(only, exports)
 	if err != nil {
 		return nil, err
 	}

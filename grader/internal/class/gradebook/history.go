@@ -90,6 +90,13 @@ func (h History) scoredRows() []string {
 	return keys
 }
 
+// hasRow reports whether a run has seen the row with a Student.Key. In the formats 1 to 4, only Students has the
+// rows without a score.
+func (h History) hasRow(key string) bool {
+	_, isKnown := h.Rows[key]
+	return isKnown || slices.ContainsFunc(h.Students, func(s Student) bool { return s.Key == key })
+}
+
 // CheckHistory returns an error if the earlier runs were for another assignment or other students.
 func (b *Book) CheckHistory(h History) error {
 	if h.HasScores() && !isSame(h.Column, b.assignment()) {

@@ -154,7 +154,10 @@ func TestOfferSaysWhomItLeavesOut(t *testing.T) {
 		toAdd, toDeduct string
 	}{
 		{row: ",20,Yes", earned: points{"Ann": 50}},
-		{row: "0,20,Yes", earned: points{"Ann": 50}},
+		{
+			row: "0,20,Yes", earned: points{"Ann": 50},
+			toAdd: "entered in the platform", toDeduct: "entered in the platform",
+		},
 		{row: ",20,No", earned: points{"Ann": 50}, toAdd: "locked", toDeduct: "locked"},
 		{row: "EX,20,Yes", earned: points{"Ann": 50}, toAdd: "excused", toDeduct: "excused"},
 		{

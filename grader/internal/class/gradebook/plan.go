@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"muster/grader/internal/class/export"
 )
 
 // A Plan has a decision for each student of a class, and all that follows from those. Making one changes
@@ -74,8 +76,17 @@ func (p *Plan) decide(s *Student, r result) decision {
 		h = rowHistory{}
 	case p.History.IsLost:
 		h = afterLoss(c, r)
+	case p.isZeroForWork(s, r):
+		h = h.withLatest(h.enteredBy(person, c.value))
 	}
 	return decide(c, h, r, p.register.permissionsFor(s, p.allowed))
+}
+
+// isZeroForWork reports whether a row that no run has seen has a 0 beside graded work, in Moodle. That 0 is not for
+// missing work, and Moodle enters none by itself, so it is a person's verdict.
+func (p *Plan) isZeroForWork(s *Student, r result) bool {
+	isZero := p.register.Book.form() == export.Moodle && valueOf(s.Cell) == "0"
+	return isZero && r.program != empty && !p.register.History.hasRow(s.Key)
 }
 
 // Finished returns the history for the next run, once this one has written all its files.

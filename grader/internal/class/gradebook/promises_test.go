@@ -221,7 +221,8 @@ func (m *term) checkMistakenRun() {
 	}
 }
 
-// checkMaximum checks that each score of Muster's gets to a new scale, and that a person's stays and is listed.
+// checkMaximum checks that each score of Muster's gets to a new scale, and that a person's stays and is listed. The
+// instructor is asked about a person's unless the site has converted it.
 func (m *term) checkMaximum() {
 	m = m.fork()
 	m.rows = nil
@@ -231,6 +232,7 @@ func (m *term) checkMaximum() {
 	c := m.randomMaximum()
 	m.setMaximum(c)
 	unchanged := m.fork()
+	asked, _ := m.register(m.site.download(), 0).UnconvertedScores()
 	o := m.run(Permissions{}).Outcome
 	m.upload(0)
 
@@ -243,6 +245,8 @@ func (m *term) checkMaximum() {
 		switch got := m.site.scores[id]; {
 		case old.isByHand(id) && (m.site.cell(id) != unchanged.site.cell(id) || !isIn(id, o.Kept)):
 			m.t.Fatalf("the score that a person has entered for s%d changes, or is not listed", id)
+		case old.isByHand(id) && isIn(id, asked) == c.rescales, isMusters && isIn(id, asked):
+			m.t.Fatalf("s%d has %s, and the question names %v", id, unchanged.site.cell(id), asked)
 		case !isMusters || isIn(id, o.Skipped):
 		case old.worth > 100 && old.site.cell(id) != old.program(id): // The score may be from a smaller course.
 		case !isNear(got, max(m.share(id), factor*old.site.scores[id])):

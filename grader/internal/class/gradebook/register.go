@@ -126,10 +126,10 @@ func (r *Register) adjust(a Adjustment, earlier *directory) error {
 	return nil
 }
 
-// checkAmount returns an error if an adjustment gives more points than there are. They are probably meant for
-// another scale.
+// checkAmount returns an error if an adjustment has more points than there are. They are probably meant for
+// another scale, or as a percentage.
 func (s Scale) checkAmount(a Adjustment) error {
-	if a.verb == deduct || a.isPercent || a.amount <= s.Maximum {
+	if a.isPercent || a.amount <= s.Maximum {
 		return nil
 	}
 
@@ -137,7 +137,7 @@ func (s Scale) checkAmount(a Adjustment) error {
 	if a.verb == set {
 		return fmt.Errorf("%w. For extra credit, set the maximum, and add the rest in a second row", err)
 	}
-	return err
+	return fmt.Errorf("%w, or write a percentage with its sign, as in 20%%", err)
 }
 
 // successorsOf returns those students of an earlier run who are still known, perhaps under other names.
@@ -178,37 +178,54 @@ func (r *Register) IsSet(upload string) bool {
 	return r.ofUpload[upload] != nil
 }
 
-// UploadOf returns the name of a student's upload. typed is an id or a name, as in an adjustment.
-func (r *Register) UploadOf(typed string) (string, error) {
+// Authors returns the student or the team with an id or a name, as in an adjustment. It returns an error if they have
+// no upload.
+func (r *Register) Authors(typed string) ([]*Student, error) {
 	if r.ofUpload[typed] != nil {
-		return typed, nil
+		return r.ofUpload[typed], nil
 	}
 
 	students, err := r.find(typed)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	if students[0].Upload == "" {
-		return "", fmt.Errorf("%s has no upload", students[0].label())
+		return nil, fmt.Errorf("%s has no upload", students[0].label())
 	}
-	return students[0].Upload, nil
+	return students, nil
 }
 
-// Students returns everybody in the class who has not left. If typed is not "", it returns only the student or the
-// team with that id or name, as in an adjustment.
-func (r *Register) Students(typed string) (students []*Student, err error) {
-	if students = r.students; typed != "" {
-		if students, err = r.find(typed); err != nil {
+// Students returns everybody in the class. If typed is not "", it returns only the student or the team with that id or
+// name, as in an adjustment. Those who have left have their last upload, even if the rest of their team is still there.
+func (r *Register) Students(typed string) (students []Student, err error) {
+	found := r.students
+	if typed != "" {
+		if found, err = r.find(typed); err != nil {
 			return nil, err
 		}
 	}
 
-	students = slices.DeleteFunc(slices.Clone(students), func(s *Student) bool { return s.HasLeft })
-	if len(students) == 0 {
-		return nil, fmt.Errorf("%q has left: the last gradebook has no such row. If that is wrong, "+
-			"grade the class with a whole download", typed)
+	for _, s := range found {
+		student := *s
+		if s.HasLeft {
+			if last := r.lastUploadOf(s); r.ofUpload[last] != nil {
+				student.Upload = last
+			}
+		}
+		students = append(students, student)
 	}
 	return students, nil
+}
+
+// lastUploadOf returns the name of the last upload that was matched to a student, or "".
+func (r *Register) lastUploadOf(s *Student) string {
+	name := s.Upload
+	for _, earlier := range r.History.Known {
+		if s.Upload == "" && earlier.Upload != "" && earlier.isSamePerson(s) {
+			name = earlier.Upload
+		}
+	}
+	return name
 }
 
 // HasTeams reports whether an upload is known to be the work of several students.

@@ -33,7 +33,7 @@ func TestAdjustedScore(t *testing.T) {
 		{eighty, "deduct,20%;deduct,5", "59"},
 		{eighty, `add,"2,5";add,.25`, "82.75"},
 		{eighty, "add,50%", "120"},
-		{eighty, "deduct,200;add,5", "5"},
+		{eighty, "deduct,100;add,5", "5"},
 		{eighty, "deduct,33.33%", "53.34"},
 		{eighty, "set,10;add,1", "11"},
 		{eighty, "withhold,;set,10", ""},
@@ -287,11 +287,13 @@ func TestRowsThatDoNotFitTheClass(t *testing.T) {
 	class := roster(export.Canvas, upload("2"))
 
 	for rows, want := range map[string]string{
-		"2,set,80,\n":                "line 2: 80 is above the maximum of 20 points",
-		"2,set,20,\n":                "Bob Ray (2)",
-		"2,add,30,\n":                "line 2: 30 is above the maximum of 20 points",
-		"2,add,20,\n":                "Bob Ray (2)",
-		"2,add,30%,\n2,deduct,30,\n": "Bob Ray (2)",
+		"2,set,80,\n":                 "line 2: 80 is above the maximum of 20 points",
+		"2,set,20,\n":                 "Bob Ray (2)",
+		"2,add,30,\n":                 "line 2: 30 is above the maximum of 20 points",
+		"2,add,20,\n":                 "Bob Ray (2)",
+		"2,deduct,30,\n":              "line 2: 30 is above the maximum of 20 points",
+		"2,deduct,20,\n":              "Bob Ray (2)",
+		"2,add,30%,\n2,deduct,30%,\n": "Bob Ray (2)",
 		"2,deduct,20%,late\nBob Ray,Deduct,20 %,Late\n":  repeats,
 		"2,deduct,20%,late\nBob Ray,deduct,20%,copied\n": "Bob Ray (2)",
 		"2,deduct,1,late\nBob Ray,deduct,2,late\n":       repeats,

@@ -70,6 +70,9 @@ func (p *Plan) StandingOf(upload string) Standing {
 	if !haveSameSteps {
 		shared.Steps = []string{"Not all members of your team have the same adjustments. Each has their own score."}
 	}
+	if shared.HasLeft { // Nobody has checked their amounts against the scale, and they get no score.
+		shared.Steps = nil
+	}
 	shared.Words = p.wordsFor(first, shared, haveSameSteps)
 
 	g := p.grades[upload]
@@ -89,7 +92,7 @@ func (p *Plan) wordsFor(first *Student, shared Standing, haveSameSteps bool) str
 		return "Your instructor has withheld your score." + reasonsToWithhold(first)
 	case shared.HasWithheld:
 		return "Your instructor has withheld your team's results."
-	case r.program == empty && !isAdjusted, p.register.Book == nil && shared.Steps == nil:
+	case shared.HasLeft, r.program == empty && !isAdjusted, p.register.Book == nil && shared.Steps == nil:
 		return ""
 	case shared.Cell != "":
 		return p.scoreInWords(first)
@@ -131,6 +134,23 @@ func (p *Plan) scoreInWords(s *Student) string {
 func (p *Plan) isExplained(s *Student) bool {
 	d := p.decisions[s]
 	return d.isDue() && (!d.hasEarlierBase || s.adjustments != nil)
+}
+
+// ScoreInWords says what the gradebook has for a student after the last run's import, as in "Ann Lee (7) has 15 of
+// 20 points". It returns "" if no run has had a gradebook. The result is safe to print.
+func (h History) ScoreInWords(s *Student) string {
+	switch score := valueOf(s.Cell); {
+	case h.Scale.Maximum == 0:
+		return ""
+	case s.Key == "" || s.HasLeft:
+		return s.shownName() + " has no row"
+	case score == empty:
+		return s.shownName() + " has no score"
+	case !score.isNumber():
+		return fmt.Sprintf("%s has %q", s.shownName(), score)
+	default:
+		return s.shownName() + " has " + h.Scale.inPoints(score)
+	}
 }
 
 // stepsOf returns a sentence for what a student's program earns, for each adjustment, and for the result.

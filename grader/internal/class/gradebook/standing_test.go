@@ -87,3 +87,19 @@ func TestListsThatAskForADecisionHaveTheAdjustments(t *testing.T) {
 		t.Errorf("got %q, want %s", got, want)
 	}
 }
+
+// Their amounts were written for a maximum of 20.
+func TestWhoHasLeftReadsNoScore(t *testing.T) {
+	m := writtenTerm(t, canvasSite)
+	m.rows = []termRow{{id: 1, verb: "deduct", amount: 3}, {id: 2, verb: "set", amount: 15}, {id: 3, verb: "withhold"}}
+	m.step()
+	m.site.gone = map[int]bool{1: true, 2: true, 3: true, 4: true}
+	m.site.setMaximum(100, false)
+
+	plan := m.step()
+	for id, want := range map[int]string{1: "", 2: "", 3: "Your instructor has withheld your score. Reason: row 0.", 4: ""} {
+		if got := pageOf(plan, id); got != want {
+			t.Errorf("s%d reads %q, want %q", id, got, want)
+		}
+	}
+}

@@ -18,8 +18,11 @@ import (
 // A term is an instructor who works with Muster and a site, and a record of what they have done. Its checks
 // are in promises_test.go.
 type term struct {
-	t    *rapid.T
+	t    rapid.TB
 	site *site
+
+	// random is nil in a term that is written out.
+	random *rapid.T
 
 	// indent sets the log of a fork apart.
 	indent string
@@ -81,24 +84,25 @@ func TestRandomTerms(t *testing.T) {
 	for _, kind := range siteKinds {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
-			rapid.Check(t, func(t *rapid.T) { newTerm(t, kind).play() })
+			rapid.Check(t, func(t *rapid.T) { newTerm(t, kind).play(t) })
 		})
 	}
 }
 
-func newTerm(t *rapid.T, kind siteKind) *term {
-	m := &term{
+func newTerm(t rapid.TB, kind siteKind) *term {
+	return &term{
 		t: t, site: newSite(kind), history: []byte("{}"), worth: 100, earned: points{}, received: map[string]string{},
 		byHand: map[int]float64{}, usedSets: map[int]bool{}, hadRow: map[int]bool{},
 	}
+}
+
+func (m *term) play(random *rapid.T) {
+	m.random = random
 	for id := 1; id <= siteSize; id++ {
 		m.grade(id)
 	}
 	m.enterZero()
-	return m
-}
 
-func (m *term) play() {
 	actions := map[string]func(*rapid.T){}
 	for name, step := range map[string]func(){
 		"regrade": m.regrade, "add a row": m.addRow, "add another row": m.addRow, "delete a row": m.deleteRow,
@@ -112,14 +116,14 @@ func (m *term) play() {
 	} {
 		actions[name] = func(*rapid.T) { step() }
 	}
-	m.t.Repeat(actions)
+	m.random.Repeat(actions)
 }
 
 func (m *term) note(format string, args ...any) { m.t.Logf(m.indent+format, args...) }
 
-func (m *term) chance(label string) bool { return rapid.Bool().Draw(m.t, label) }
+func (m *term) chance(label string) bool { return rapid.Bool().Draw(m.random, label) }
 
-func (m *term) anybody() int { return rapid.IntRange(1, siteSize).Draw(m.t, "student") }
+func (m *term) anybody() int { return rapid.IntRange(1, siteSize).Draw(m.random, "student") }
 
 // present returns the students who have not left.
 func (m *term) present() []int {
@@ -132,7 +136,7 @@ func (m *term) present() []int {
 	return ids
 }
 
-func (m *term) student() int { return rapid.SampledFrom(m.present()).Draw(m.t, "student") }
+func (m *term) student() int { return rapid.SampledFrom(m.present()).Draw(m.random, "student") }
 
 // fork returns a copy of the term, on which a check can try something.
 func (m *term) fork() *term {
@@ -149,7 +153,7 @@ func (m *term) regrade() { m.grade(m.anybody()) }
 func (m *term) grade(id int) {
 	const notGraded = -1
 
-	n := rapid.SampledFrom([]int{50, 100, 75, 25, 0, notGraded}).Draw(m.t, "points of "+nameOf(id))
+	n := rapid.SampledFrom([]int{50, 100, 75, 25, 0, notGraded}).Draw(m.random, "points of "+nameOf(id))
 	if m.earned[nameOf(id)] = n; n == notGraded {
 		delete(m.earned, nameOf(id))
 	}
@@ -163,7 +167,7 @@ func (m *term) randomRow() termRow {
 		{verb: "deduct", amount: 20, unit: "%"}, {verb: "set", amount: unit * (1.1 + float64(m.serial%90)/5)},
 		{verb: "add", amount: 2 * unit}, {verb: "withhold"}, {verb: "add", amount: 0},
 		{verb: "add", amount: 10, unit: "%"}, {verb: "deduct", amount: 3 * unit},
-	}).Draw(m.t, "row")
+	}).Draw(m.random, "row")
 	row.id, row.amount, row.number = m.student(), hundredths(row.amount), m.serial
 	return row
 }
@@ -177,7 +181,7 @@ func (m *term) add(row termRow) {
 
 func (m *term) deleteRow() {
 	if len(m.rows) > 0 {
-		m.delete(rapid.SampledFrom(m.rows).Draw(m.t, "row"))
+		m.delete(rapid.SampledFrom(m.rows).Draw(m.random, "row"))
 	}
 }
 
@@ -186,10 +190,19 @@ func (m *term) delete(row termRow) {
 	m.note("delete the row %q", row)
 }
 
-// enterByHand enters a score that none of Muster's is like.
+// enterByHand enters a score that none of Muster's is like. No download could tell it from one that is.
 func (m *term) enterByHand() {
-	m.serial++
-	id, score := m.student(), fmt.Sprint(m.serial%19, ".", 37+m.serial%2*26)
+	for {
+		m.serial++
+		score := fmt.Sprint(m.serial%19, ".", 37+m.serial%2*26)
+		if !bytes.Contains(m.history, []byte(`"`+score+`"`)) {
+			m.enter(m.student(), score)
+			return
+		}
+	}
+}
+
+func (m *term) enter(id int, score string) {
 	m.site.tick()
 	m.site.enter(id, score)
 	m.byHand[id] = m.site.scores[id]
@@ -202,7 +215,7 @@ func (m *term) isByHand(id int) bool {
 	return isEntered && hundredths(score) == hundredths(m.site.scores[id])
 }
 
-// enterZero is the platform's 0 for work that is missing, or that is still to come before the first run.
+// enterZero is the platform's 0 for work that is missing, or any 0 before the first run.
 func (m *term) enterZero() {
 	id := m.student()
 	if _, hasProgram := m.earned[nameOf(id)]; (!hasProgram || m.file == nil) && m.site.cell(id) == "" {
@@ -232,7 +245,7 @@ type change struct {
 
 func (m *term) randomMaximum() change {
 	others := slices.DeleteFunc([]float64{100, 20, 109, 30}, func(n float64) bool { return n == m.site.maximum })
-	c := change{maximum: rapid.SampledFrom(others).Draw(m.t, "maximum"), worth: m.worth}
+	c := change{maximum: rapid.SampledFrom(others).Draw(m.random, "maximum"), worth: m.worth}
 	if m.chance("the course grows") {
 		c.worth += 9
 	}
@@ -260,6 +273,14 @@ func (m *term) setMaximum(c change) {
 
 // plan returns what a run with a download would do. Unless late is 0, its export has only that student.
 func (m *term) plan(file savedFile, allowed Permissions, late int) *Plan {
+	grades := map[string]Grade{}
+	for name, n := range m.earned {
+		grades[name] = Grade{Points: n, Of: m.worth}
+	}
+	return m.register(file, late).Plan(grades, allowed, m.site.tick())
+}
+
+func (m *term) register(file savedFile, late int) *Register {
 	class, options := m.site.class()
 	c := Class{Uploads: class.Uploads, Absent: map[string]bool{}, Points: m.worth, Layout: newLayout}
 	m.check(json.Unmarshal(m.history, &c.History))
@@ -287,12 +308,7 @@ func (m *term) plan(file savedFile, allowed Permissions, late int) *Plan {
 	m.check(err)
 	register, err := NewRegister(c, adjustments)
 	m.check(err)
-
-	grades := map[string]Grade{}
-	for name, n := range m.earned {
-		grades[name] = Grade{Points: n, Of: m.worth}
-	}
-	return register.Plan(grades, allowed, m.site.tick())
+	return register
 }
 
 func (m *term) check(err error) {
@@ -346,7 +362,7 @@ func (m *term) noteRows() {
 }
 
 func (m *term) runOnly() {
-	m.run(Permissions{Lower: rapid.IntRange(0, 3).Draw(m.t, "3 is --lower") == 3})
+	m.run(Permissions{Lower: rapid.IntRange(0, 3).Draw(m.random, "3 is --lower") == 3})
 }
 
 func (m *term) runAndImport() {

@@ -39,13 +39,7 @@ func (r *Register) withholdUploads(a Adjustment, named []*Student) {
 // uploadsOf returns the names of the uploads that may be a student's: the last one that was matched to them,
 // and any other with the id of their row.
 func (r *Register) uploadsOf(s *Student) []string {
-	names := []string{s.Upload}
-	for _, earlier := range r.History.Known {
-		if s.Upload == "" && earlier.Upload != "" && earlier.isSamePerson(s) {
-			names[0] = earlier.Upload
-		}
-	}
-
+	names := []string{r.lastUploadOf(s)}
 	if r.Book != nil {
 		for _, u := range r.Book.strays {
 			if u.key != "" && u.key == s.Key {

@@ -196,6 +196,23 @@ func TestBrowserRealClass(t *testing.T) {
 	}
 }
 
+func TestBrowserRefusesADeductionAboveTheMaximum(t *testing.T) {
+	const copyWith = `((offer) => {
+		offer.querySelector("[name=amount]").value = %q;
+		offer.querySelector("button").click();
+		return offer.querySelector("[role=status]").textContent;
+	})(Array.from(document.querySelectorAll(".offer")).find((offer) => offer.textContent.includes("Deduct points")))`
+
+	ctx := gradertest.Browser(t)
+	open(t, ctx, realClass(), desktop)
+	for amount, isRefused := range map[string]bool{"30": true, "30%": false, "25": false} {
+		status := gradertest.Evaluate[string](t, ctx, fmt.Sprintf(copyWith, amount))
+		if strings.Contains(status, "more than the maximum of 25 points") != isRefused {
+			t.Errorf("%s gives %q", amount, status)
+		}
+	}
+}
+
 func TestBrowserCutsNothingOff(t *testing.T) {
 	// Without a gradebook, the table also has the column Change.
 	changed := smallClass()

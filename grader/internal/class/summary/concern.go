@@ -257,7 +257,7 @@ func (c *Class) platformConcerns() []concern {
 			missing,
 		}
 
-		const aboutLeft = "They count as having left, and get no score, page or quiz. " +
+		const aboutLeft = "They count as having left, and get no score or page. " +
 			"If your download is filtered, download the whole gradebook, and grade again."
 		if o.IsLeftInDoubt {
 			all = append(all, concern{Title: "No longer in the gradebook", Why: aboutLeft, Who: o.Left})

@@ -35,7 +35,7 @@ function setUpOffer(offer) {
   }
 
   offer.querySelector("button").addEventListener("click", async () => {
-    status.textContent = whyRefused(amount, Number(offer.dataset.maximum ?? Infinity));
+    status.textContent = whyRefused(amount, Number(offer.dataset.maximum));
     if (status.textContent) {
       amount.focus();
       return;

@@ -1,0 +1,263 @@
+package gradebook
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The terms of this file are written out. The assignment is worth 20, the course 100, and each program earns 100.
+
+func writtenTerm(t *testing.T, kind siteKind) *term {
+	m := newTerm(t, kind)
+	for id := 1; id <= siteSize; id++ {
+		m.earned[nameOf(id)] = 100
+	}
+	return m
+}
+
+// step runs Muster with a new download, and imports its file.
+func (m *term) step() *Plan {
+	plan := m.run(Permissions{})
+	m.upload(0)
+	return plan
+}
+
+// expect checks the cells of the first students.
+func (m *term) expect(cells ...string) {
+	m.t.Helper()
+	for i, want := range cells {
+		if got := m.site.cell(i + 1); got != want {
+			m.t.Fatalf("s%d has %q, want %q", i+1, got, want)
+		}
+	}
+}
+
+// question returns the lines and the scores that the question on the scale would name now.
+func (m *term) question() string {
+	r := m.register(m.site.download(), 0)
+	lines, _ := r.UnconvertedAmounts()
+	scores, _ := r.UnconvertedScores()
+
+	var named []string
+	for _, line := range lines {
+		named = append(named, fmt.Sprint("line ", line))
+	}
+	for _, score := range scores {
+		named = append(named, score.Upload+" "+score.Detail)
+	}
+	return strings.Join(named, ", ")
+}
+
+func (m *term) expectQuestion(want string) {
+	m.t.Helper()
+	if got := m.question(); got != want {
+		m.t.Fatalf("the question names %q, want %q", got, want)
+	}
+}
+
+func TestScoresConvertedByHandShowNoRescaling(t *testing.T) {
+	m := writtenTerm(t, canvasSite)
+	m.earned["s2"] = 75
+	for id := 3; id <= siteSize; id++ {
+		m.enter(id, "10")
+	}
+	m.step()
+	m.step()
+
+	m.setMaximum(change{maximum: 100, worth: 100})
+	for id := 3; id <= siteSize; id++ {
+		m.enter(id, "50")
+	}
+	m.expectQuestion("")
+	m.step()
+	m.expect("100", "75", "50")
+}
+
+func TestScoreUnderASetIsConverted(t *testing.T) {
+	for name, test := range map[string]struct {
+		changes []change
+		want    string
+	}{
+		"a larger maximum":       {[]change{{maximum: 100, worth: 100}}, "80"},
+		"a smaller one":          {[]change{{maximum: 5, worth: 100}}, "4"},
+		"there and back":         {[]change{{maximum: 100, worth: 100}, {maximum: 20, worth: 100}}, "16"},
+		"the site rescales":      {[]change{{maximum: 100, worth: 100, rescales: true}}, "80"},
+		"the course grows too":   {[]change{{maximum: 25, worth: 125}}, "16"},
+		"and then the maximum":   {[]change{{maximum: 25, worth: 125}, {maximum: 100, worth: 125}}, "64"},
+		"the maximum catches up": {[]change{{maximum: 20, worth: 125}, {maximum: 25, worth: 125}}, "16"},
+		"it is a new unit":       {[]change{{maximum: 20, worth: 125}, {maximum: 100, worth: 125}}, "80"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := writtenTerm(t, moodleSite)
+			m.enter(1, "16")
+			m.step()
+			m.add(termRow{id: 1, verb: "set", amount: 18})
+			m.step()
+
+			for _, c := range test.changes {
+				m.setMaximum(c)
+				m.earned["s1"] = c.worth
+				m.expectQuestion("")
+				m.step()
+			}
+			m.rows = nil
+			m.step()
+			m.expect(test.want)
+		})
+	}
+}
+
+// The first student has 20, and then hands in a program that earns 0.
+func TestKeptScoreIsConverted(t *testing.T) {
+	for name, test := range map[string]struct {
+		changes []change
+		want    []string
+	}{
+		"the course grows, and later the maximum": {
+			[]change{{maximum: 20, worth: 125}, {maximum: 100, worth: 125}}, []string{"20", "100"},
+		},
+		"both grow, and later the maximum": {
+			[]change{{maximum: 25, worth: 125}, {maximum: 100, worth: 125}}, []string{"20", "80"},
+		},
+		"the maximum grows, and later the course": {
+			[]change{{maximum: 100, worth: 100}, {maximum: 100, worth: 125}}, []string{"100", "100"},
+		},
+		"a round maximum catches up with the course": {
+			[]change{{maximum: 20, worth: 109}, {maximum: 22, worth: 109}}, []string{"20", "20.18"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := writtenTerm(t, canvasSite)
+			m.step()
+			m.earned["s1"] = 0
+			m.step()
+			for i, c := range test.changes {
+				m.setMaximum(c)
+				m.step()
+				m.expect(test.want[i])
+			}
+		})
+	}
+}
+
+// A person's score stays, even if it is what Muster's would be on the other scale.
+func TestScoreThatFitsTheOtherScaleStays(t *testing.T) {
+	for _, test := range []struct {
+		change          change
+		score, question string
+	}{
+		{change{maximum: 25, worth: 125}, "25", ""},
+		{change{maximum: 100, worth: 100, rescales: true}, "20", "s1 20"},
+	} {
+		m := writtenTerm(t, moodleSite)
+		m.step()
+		m.step()
+		m.setMaximum(test.change)
+		m.enter(1, test.score)
+		m.expectQuestion(test.question)
+		m.step()
+		m.expect(test.score)
+	}
+}
+
+func TestQuestionNamesWhatIsNotConverted(t *testing.T) {
+	for _, test := range []struct {
+		isFiltered, rescales bool
+		want                 string
+	}{
+		{want: "line 2, line 3, s3 14, s4 13"},
+		{isFiltered: true, want: "line 2, line 3, s4 13, s3 14"},
+		{rescales: true, want: "line 2, line 3, s4 65"},
+		{isFiltered: true, rescales: true, want: "line 2, line 3, s4 65"},
+	} {
+		m := writtenTerm(t, moodleSite)
+		m.add(termRow{id: 1, verb: "deduct", amount: 3})
+		m.add(termRow{id: 2, verb: "set", amount: 18})
+		m.add(termRow{id: 6, verb: "deduct", amount: 20, unit: "%"})
+		m.enter(3, "14")
+		m.enter(5, "0")
+		m.step()
+		m.enter(4, "13") // No run has seen this score, so none can tell whether it is converted.
+		m.expectQuestion("")
+
+		m.site.setMaximum(100, test.rescales)
+		m.site.gone = map[int]bool{1: test.isFiltered, 2: test.isFiltered, 3: test.isFiltered}
+		m.expectQuestion(test.want)
+
+		m.run(Permissions{})
+		clear(m.site.gone)
+		m.expectQuestion("")
+	}
+}
+
+// The first student's deduction is deleted, the second gets one, and the third keeps theirs. The program of the
+// fourth earns more than before. The run is repeated before the import.
+func TestMoreThanAConversionIsRaisedOrLowered(t *testing.T) {
+	for _, test := range []struct {
+		change                     change
+		raised, lowered, converted []string
+	}{
+		{
+			change: change{maximum: 100, worth: 100},
+			raised: []string{
+				"was 16, is now 100 (the new maximum alone gives 80)",
+				"was 10, is now 75 (the new maximum alone gives 50)",
+			},
+			lowered:   []string{"was 20, is now 50 (the new maximum alone gives 100)"},
+			converted: []string{"was 16, is now 80", "was 20, is now 100", "was 20, is now 100"},
+		},
+		{
+			change: change{maximum: 10, worth: 100},
+			raised: []string{
+				"was 16, is now 10 (the new maximum alone gives 8)",
+				"was 10, is now 7.5 (the new maximum alone gives 5)",
+			},
+			lowered:   []string{"was 20, is now 5 (the new maximum alone gives 10)"},
+			converted: []string{"was 16, is now 8", "was 20, is now 10", "was 20, is now 10"},
+		},
+		{
+			change:  change{maximum: 100, worth: 100, rescales: true},
+			raised:  []string{"was 80, is now 100", "was 50, is now 75"},
+			lowered: []string{"was 100, is now 50"},
+		},
+	} {
+		m := writtenTerm(t, moodleSite)
+		m.earned["s4"] = 50
+		m.rows = []termRow{{id: 3, verb: "deduct", amount: 20, unit: "%"}, {id: 1, verb: "deduct", amount: 4}}
+		m.step()
+
+		m.setMaximum(test.change)
+		m.earned["s4"] = 75
+		m.rows[1] = termRow{id: 2, verb: "deduct", amount: 50, unit: "%"}
+		for range 2 {
+			o := m.run(Permissions{}).Outcome
+			got := [][]string{details(o.Raised), details(o.Lowered), details(o.Converted)}
+			if !slices.EqualFunc(got, [][]string{test.raised, test.lowered, test.converted}, slices.Equal) {
+				t.Errorf("%+v: got %q", test.change, got)
+			}
+		}
+	}
+}
+
+// Moodle makes 20 of 25 out of 16 of 20, and deleting the deduction then multiplies that by the same factor.
+func TestRiseByTheFactorIsNoConversion(t *testing.T) {
+	m := writtenTerm(t, moodleSite)
+	m.add(termRow{id: 1, verb: "deduct", amount: 20, unit: "%"})
+	m.step()
+	m.rows = nil
+	m.setMaximum(change{maximum: 25, worth: 100, rescales: true})
+
+	if got := details(m.step().Outcome.Raised); !slices.Equal(got, []string{"was 20, is now 25"}) {
+		t.Errorf("got %q", got)
+	}
+}
+
+func details(remarks []Remark) []string {
+	var all []string
+	for _, r := range remarks {
+		all = append(all, r.Detail)
+	}
+	return all
+}
