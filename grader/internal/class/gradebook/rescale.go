@@ -91,7 +91,7 @@ func (r *Register) historyOnScale(cells map[string]shownCell) History {
 	case h.isRescaled(factor, cells):
 		return h.rescaled(factor, cells)
 	}
-	return h.unrescaled(result{Scale: r.scale, points: r.Points})
+	return h.unrescaled(result{Scale: r.scale, points: r.Points}, cells)
 }
 
 // factor returns the ratio of the gradebook's maximum to that of the last run. It is 1 in a first run.
@@ -99,17 +99,22 @@ func (r *Register) factor() float64 {
 	return r.scale.Maximum / cmp.Or(r.History.Scale.Maximum, r.scale.Maximum)
 }
 
-// unrescaled returns h after a new maximum that has left the cells as they were. Each entered score that its cell
-// no longer shows is on the scale of a result.
-func (h History) unrescaled(r result) History {
+// unrescaled returns h after a new maximum that has left Muster's scores as they were. What a person has entered is
+// converted to the scale of a result if it lies under another value. If it has been converted in its cell, it is
+// still the same score, which a set that is not imported yet replaces.
+func (h History) unrescaled(r result, cells map[string]shownCell) History {
+	factor := r.Maximum / h.Scale.Maximum
 	h.Rows = maps.Clone(h.Rows)
 	for key, row := range h.Rows {
+		c := cells[key]
 		h.Rows[key] = row.withEach(func(e *entry) {
 			e.rescaledBy = 1
 			if e.Entered != e.Value {
-				replaced := e.base
-				replaced.Score, replaced.Maximum = e.Entered, h.Scale.Maximum
-				e.Entered = replaced.on(r).Score
+				under := e.base
+				under.Score, under.Maximum = e.Entered, h.Scale.Maximum
+				e.Entered = under.on(r).Score
+			} else if converted := e.Value.times(factor, c.value); c.shows(converted) {
+				e.Value, e.Entered = converted, converted
 			}
 		})
 	}

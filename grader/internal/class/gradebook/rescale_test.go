@@ -75,6 +75,22 @@ func TestScoresConvertedByHandShowNoRescaling(t *testing.T) {
 	m.expect("100", "75", "50")
 }
 
+// No cell has a score of Muster's yet, so none shows that Moodle has rescaled.
+func TestSetThatIsNotImportedSurvivesRescaling(t *testing.T) {
+	m := writtenTerm(t, moodleSite)
+	m.enter(1, "16")
+	m.add(termRow{id: 1, verb: "set", amount: 18})
+	m.run(Permissions{})
+
+	m.setMaximum(change{maximum: 100, worth: 100, rescales: true})
+	m.step()
+	m.expect("90", "100")
+
+	m.rows = nil
+	m.step()
+	m.expect("80")
+}
+
 func TestScoreUnderASetIsConverted(t *testing.T) {
 	for name, test := range map[string]struct {
 		changes []change
