@@ -6,12 +6,13 @@
 #           completions, parallelism and SHARDS to the same number. Nodes need Linux 6.7 or newer.
 # Run       these in the course's folder. The first replaces the volume's copy of the course, so repeat it
 #           after every edit. Leave out the third if you have no gradebook. End the fifth with Ctrl+C when
-#           the Job is complete. The last needs a folder that does not exist yet.
+#           the Job is complete. The sixth sets aside the results that you have fetched before.
 #   tar -chf - features golden starter | kubectl exec -i muster-files -- sh -c 'cd /class && rm -rf features golden starter && tar -xf -'
 #   kubectl cp export.zip muster-files:/class/export.zip
 #   kubectl cp grades.csv muster-files:/class/grades.csv
 #   kubectl create -f grader/deploy/kubernetes-class.yml
 #   kubectl get jobs --selector app=muster --watch
+#   [ ! -e results ] || mv results "results-$(date +%Y-%m-%d-%H%M%S)"
 #   kubectl cp muster-files:/class/results results
 #
 # To regrade, download the gradebook again, since Muster takes each copy for a new download. Then run the same
@@ -20,8 +21,8 @@
 # and your answer is yes, write its name into CONFIRM below, and create the Job again. Empty CONFIRM afterwards.
 # If the log says that somebody is not graded, the results of the others are new. Otherwise those of the run
 # before stay.
-# To adjust scores, copy your file into the volume before a regrade:
-#   kubectl cp adjustments.csv muster-files:/class/results/adjustments.csv
+# To adjust scores, edit results/adjustments.csv, copy it into the volume, and regrade:
+#   kubectl cp results/adjustments.csv muster-files:/class/results/adjustments.csv
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -78,7 +79,7 @@ spec:
               if [ ! -e "$run/$shard.done" ] && [ ! -e "$merged" ]; then
                 status=0
                 rm -f "$shards/$shard/class.json"
-                muster class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$shards/$shard" \
+                muster class "$@" --shard "$shard/$SHARDS" --jobs 1 --sandbox restricted --out "$shards/$shard" \
                   --confirm "$CONFIRM" /class/export.zip 8>&- || status=$?
                 [ -e "$shards/$shard/class.json" ] || exit $status
               fi
@@ -112,7 +113,7 @@ spec:
               cpu: "2"
               memory: 2Gi
             limits:
-              memory: 6Gi
+              memory: 10Gi # One upload can fill 2 GiB in each of four levels at once. Past the limit, the pod dies.
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:
