@@ -7,9 +7,11 @@
 # Make      the zip file in the course's folder. It has a copy of the course, so make and upload it again
 #           after every edit. The first command matters: zip would keep a rule that you have deleted.
 #   rm -f gradescope.zip
-#   zip -qj gradescope.zip grader/deploy/gradescope/setup.sh grader/deploy/gradescope/run_autograder
-#   zip -q gradescope.zip LICENSE starter/*.md grader/deploy/package.sh grader/deploy/handout/.install-runtimes.sh
-#   zip -qr gradescope.zip features golden grader/deploy/packages -i '*.feature*' '*/level.md' '*.bin' '*.golden' '*-linux-amd64.tar.gz' '*.sha256'
+#   package=grader/deploy/packages/muster-$(sed -n 's/^version=//p' grader/deploy/package.sh)
+#   zip -q --must-match gradescope.zip "$package-linux-amd64.tar.gz" "$package.sha256" &&
+#   zip -qj gradescope.zip grader/deploy/gradescope/setup.sh grader/deploy/gradescope/run_autograder &&
+#   zip -q gradescope.zip LICENSE starter/*.md grader/deploy/package.sh grader/deploy/handout/.install-runtimes.sh &&
+#   zip -qr gradescope.zip features golden -i '*.feature*' '*/level.md' '*.bin' '*.golden'
 # Upload    it, and choose the newest Ubuntu, 6 GB of memory and a timeout of 40 minutes. Gradescope gives
 #           0 points past either limit: one process of a program may fill 2 GiB, and a slow
 #           program takes more than ten minutes. Give the assignment the points that

@@ -93,7 +93,7 @@ func fill(dir string, files map[string][]byte) error {
 		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 			return err
 		}
-		if err := os.WriteFile(file, content, 0o666); err != nil {
+		if err := os.WriteFile(file, content, builtin.ModeOf(name)); err != nil {
 			return err
 		}
 	}

@@ -70,6 +70,15 @@ func Workspace() map[string][]byte {
 	return files
 }
 
+// ModeOf returns the permissions of a file of the Workspace, before the umask. Embedding loses them, and Gradescope
+// starts its two scripts directly.
+func ModeOf(name string) fs.FileMode {
+	if path.Dir(name) == path.Join(RecipesFolder, "gradescope") {
+		return 0o777
+	}
+	return 0o666
+}
+
 // read returns an embedded file, or those in an embedded folder. Their paths begin with to in place of from.
 func read(embedded embed.FS, from, to string) map[string][]byte {
 	files := map[string][]byte{}
