@@ -29,31 +29,43 @@ fail() {
 	exit 2
 }
 
+# missing NAME...: says that none of these packages is there.
+missing() {
+	for any; do
+		[ ! -f "$packages/$any.tar" ] || fail "$any.tar is unpacked, so its checksum does not fit.
+Safari does that. Turn off 'Open \"safe\" files after downloading' in its settings,
+and download the package again."
+	done
+	fail "$1.tar.gz is missing."
+}
+
 # tag_of NAME: prints the tag of a package, from its lines "Muster 1.2.3" and "starters 0a1b".
 tag_of() {
-	tar -xzOf "$packages/$1.tar.gz" "$1/VERSION.txt" | cut -d ' ' -f 2 | paste -s -d - - | grep . ||
+	gzip -t "$packages/$1.tar.gz" && tar -xzOf "$packages/$1.tar.gz" "$1/VERSION.txt" | cut -d ' ' -f 2 | paste -s -d - - | grep . ||
 		fail "$1.tar.gz is damaged."
 }
 
 case ${1:-}/$# in
 tag/1)
 	# The image may be for another processor than this machine's.
-	for any in "$name" "muster-$version-linux-amd64" "muster-$version-linux-arm64"; do
+	set -- "$name" "muster-$version-linux-amd64" "muster-$version-linux-arm64"
+	for any; do
 		if [ -f "$packages/$any.tar.gz" ]; then
 			tag_of "$any"
 			exit
 		fi
 	done
-	fail "$name.tar.gz is missing."
+	missing "$@"
 	;;
 install/[23])
-	[ -f "$packages/$name.tar.gz" ] || fail "$name.tar.gz is missing."
+	[ -f "$packages/$name.tar.gz" ] || missing "$name"
 	[ -f "$packages/$sums" ] || fail "$sums is missing."
+	tag=$(tag_of "$name")
 	sum=$(sha256sum < "$packages/$name.tar.gz")
 	grep -qi "^${sum%% *} [ *]$name.tar.gz" "$packages/$sums" ||
-		fail "$name.tar.gz does not match its checksum."
+		fail "$name.tar.gz is not among the checksums.
+$sums may be from another make dist."
 
-	tag=$(tag_of "$name")
 	if [ $# = 3 ] && [ "$3" != "$tag" ]; then
 		case $3 in
 		"$version"-*) fail "$name.tar.gz has other starters: its tag is $tag, not $3." ;;

@@ -154,7 +154,7 @@ func TestFileOutsideTheCourse(t *testing.T) {
 func TestEachMachineIsShownItsWay(t *testing.T) {
 	for kind, want := range map[host]string{
 		linuxHost:     "Install bubblewrap",
-		containerHost: "a newer Docker or Podman",
+		containerHost: "a newer Docker or Podman on a Mac or Windows, and a newer kernel on Linux",
 		windowsHost:   "WSL",
 		macHost:       "Install Podman or Docker",
 	} {

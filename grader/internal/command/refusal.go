@@ -77,7 +77,8 @@ func (r *refusal) way() string {
 	case r.needed == sandbox.Full:
 		return "Few containers allow the full sandbox, so grade on a Linux machine with bubblewrap."
 	case host == containerHost:
-		return "This is a container, so use a newer Docker or Podman, whose Linux has Landlock."
+		return "This container's Linux is too old or lacks Landlock, so use a newer Docker or Podman on a Mac or " +
+			"Windows, and a newer kernel on Linux."
 	}
 	return "Grade on Linux, or in the container of " + containerfile + "."
 }

@@ -100,6 +100,9 @@ func OpenDist(dir string) (Dist, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return d, fmt.Errorf("%s is no folder. %s", dir, advice)
 	}
+	if err := d.checkPacked(); err != nil {
+		return d, err
+	}
 	if d.Systems() == nil {
 		if foreign := d.Foreign(); foreign != nil {
 			return d, fmt.Errorf("%s is no package of this version. %s", foreign[0], advice)
@@ -112,6 +115,18 @@ func OpenDist(dir string) (Dist, error) {
 		return d, fmt.Errorf("%s is missing: get it from where the archives are", filepath.Join(dir, distSums))
 	}
 	return d, err
+}
+
+// checkPacked returns an error if the folder has a package only as a browser has unpacked it.
+func (d Dist) checkPacked() error {
+	for _, system := range AllSystems {
+		unpacked := strings.TrimSuffix(d.path(system), ".gz")
+		if _, err := os.Stat(unpacked); err == nil && !slices.Contains(d.Systems(), system) {
+			return fmt.Errorf("%s is unpacked, so its checksum does not fit. Safari does that. Turn off "+
+				`'Open "safe" files after downloading' in its settings, and download the package again`, unpacked)
+		}
+	}
+	return nil
 }
 
 // Systems returns the systems whose archives are in the folder.
@@ -151,14 +166,13 @@ func (d Dist) Foreign() []string {
 // Package reads and checks the package of a system.
 func (d Dist) Package(_ context.Context, system string) (Package, error) {
 	archive, err := os.ReadFile(d.path(system))
-	switch sum := d.sums[distArchive(system)]; {
+	switch isListed := hasChecksum(archive, d.sums[distArchive(system)]); {
 	case err != nil:
 		return Package{}, err
-	case sum == "":
+	case !isListed && !isIntact(archive):
+		return Package{}, fmt.Errorf("%s is cut or damaged: get it again", d.path(system))
+	case !isListed:
 		return Package{}, fmt.Errorf("%s is not listed in %s: get both from the same place", d.path(system), distSums)
-	case !hasChecksum(archive, sum):
-		return Package{}, fmt.Errorf("%s is cut or damaged, since it does not match %s: get it again",
-			d.path(system), distSums)
 	}
 
 	p, err := readPackage(archive, system, cli.InstalledNames)

@@ -83,6 +83,8 @@ func TestBadDist(t *testing.T) {
 		"muster-5-linux.tar.gz is no package of": {"muster-5-linux.tar.gz": whole},
 		distSums + " is missing":                 {name: whole},
 		name + " is not listed":                  {name: whole, distSums: ""},
+		name + " is not listed in":               {name: whole, distSums: checksumLine([]byte("other"), name)},
+		"amd64.tar is unpacked":                  {strings.TrimSuffix(name, ".gz"): "", distSums: sums},
 		name + " is cut or damaged":              {name: whole[:len(whole)-1], distSums: sums},
 		name + " cannot be unpacked":             only("<html>"),
 		name + " is no package of Muster":        only(archiveWith(t, linux, "Muster 5.0.0\n")),

@@ -157,3 +157,12 @@ func unpackFlat(packed []byte) (map[string][]byte, error) {
 		}
 	}
 }
+
+// isIntact reports whether a gzip file agrees with the checksum at its own end.
+func isIntact(packed []byte) bool {
+	unzipped, err := gzip.NewReader(bytes.NewReader(packed))
+	if err == nil {
+		_, err = io.Copy(io.Discard, unzipped)
+	}
+	return err == nil
+}
