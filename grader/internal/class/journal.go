@@ -156,25 +156,31 @@ func (r *Run) announce(name string, content []byte) error {
 	return errors.Join(err, file.Close())
 }
 
-// save writes a file of the store, and notes it in the journal. It turns a panic in write into an error.
-// After an error it removes the file, so that an older version cannot be mistaken for the new one. A record
-// stays, since its key tells its version, and its upload may not be at hand to grade it again.
+// save is like replace, but removes the file after an error, so that an older version cannot be mistaken for
+// the new one.
 func save[T any](r *Run, name string, write func(io.Writer, T) error, v T) error {
+	err := replace(r, name, write, v)
+	if err != nil {
+		os.Remove(r.path(name))
+	}
+	return err
+}
+
+// replace writes a file of the store, and notes it in the journal. It turns a panic in write into an error.
+func replace[T any](r *Run, name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
 	err := panics.Try(func() error { return write(&content, v) })
 	if err == nil {
 		err = r.announce(name, content.Bytes())
 	}
 	if err != nil {
-		err = fmt.Errorf("writing the result: %w", err)
-	} else if old, unread := os.ReadFile(r.path(name)); unread != nil || !bytes.Equal(old, content.Bytes()) {
-		err = saveBytes(r.path(name), content.Bytes()) // This waits for the disk.
+		return fmt.Errorf("writing the result: %w", err)
 	}
 
-	if _, isRecord := any(v).(record); err != nil && !isRecord {
-		os.Remove(r.path(name))
+	if old, err := os.ReadFile(r.path(name)); err == nil && bytes.Equal(old, content.Bytes()) {
+		return nil
 	}
-	return err
+	return saveBytes(r.path(name), content.Bytes()) // This waits for the disk.
 }
 
 func writeBytes(w io.Writer, content []byte) error {

@@ -127,7 +127,9 @@ func (p *Plan) writeStudent(u export.Upload, r record) error {
 	if err != nil {
 		r.GraderError = cmp.Or(r.GraderError, text.Escape(err.Error()))
 	}
-	return save(p.run, fileOf(u.Name, ".json"), text.WriteJSON, r)
+
+	// An older record may stay, since its key tells its version, and its upload may not be at hand to grade it again.
+	return replace(p.run, fileOf(u.Name, ".json"), text.WriteJSON, r)
 }
 
 // saveReport is like save, but falls back to plain text if the report's failing cases cannot be
