@@ -60,6 +60,9 @@ func TestNothingIsLeftOut(t *testing.T) {
 		if workspace[name] == nil {
 			t.Errorf("init does not write %s", name)
 		}
+		if info, err := os.Stat(name); err != nil || info.Mode()&0o100 != builtin.ModeOf(name)&0o100 {
+			t.Errorf("init gives %s another mode than it has here: %v", name, err)
+		}
 	}
 	for name := range gradertest.ReadTree(t, builtin.FrameFolder) {
 		if frame[name] == nil {
