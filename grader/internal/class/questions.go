@@ -104,7 +104,7 @@ func (r *Run) aboutScale() []cli.Question {
 			named = append(named, score.Detail+" for "+score.Name)
 		}
 		facts = append(facts, fmt.Sprintf(
-			"The maximum has changed from %v to %v points, and Muster converts no score that it has not written: %s.",
+			"The maximum has changed from %v to %v points, and Muster does not convert these scores of others: %s.",
 			was, r.register.Maximum(), strings.Join(named, "; ")))
 		remedies = append(remedies, "convert the scores in your platform, and download the gradebook again")
 	}

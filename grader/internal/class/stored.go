@@ -26,8 +26,8 @@ func (s Store) storedUpload(name string) export.Upload {
 	return stored.Uploads[stored.Find(export.Upload{Name: name})]
 }
 
-// Students returns everybody in the last gradebook or in one of some exports, and everybody else in the results who
-// has not left. If typed is not "", it returns the student or the team with that id or name.
+// Students returns the students of the results and the last gradebook. One who has left is among them only if an export
+// has their upload. If typed is not "", Students returns the student or the team with that id or name.
 func (s Store) Students(typed string, exports []export.Roster) ([]gradebook.Student, error) {
 	register, err := s.storedRegister()
 	if err != nil {
@@ -37,10 +37,13 @@ func (s Store) Students(typed string, exports []export.Roster) ([]gradebook.Stud
 	if err != nil {
 		return nil, fmt.Errorf("in %s, %w", s.Dir, err)
 	}
+	if typed != "" {
+		return students, nil
+	}
 
 	// A filtered download looks like leaving, so only an export can show that somebody is gone.
 	return slices.DeleteFunc(students, func(student gradebook.Student) bool {
-		return typed == "" && student.HasLeft && !s.isExported(student.Upload, exports)
+		return student.HasLeft && !s.isExported(student.Upload, exports)
 	}), nil
 }
 

@@ -23,8 +23,8 @@ type decision struct {
 	// before and after are what the cell holds before the import and after it.
 	before, after value
 
-	// converted is what a new maximum alone makes of before, if the cell is written.
-	converted value
+	// conversion is what a new maximum alone makes of before, if the cell is written.
+	conversion value
 
 	// due is what the adjustments make of base, which is the program's score or a higher one that is kept.
 	// The cell gets it unless the reason is against that.
@@ -147,7 +147,7 @@ func (d *decision) write(from, to entry, r result, why reason) {
 		}
 	}
 
-	d.action, d.reason, d.after, d.converted = write, why, to.Value, from.converted(r, to.Value)
+	d.action, d.reason, d.after, d.conversion = write, why, to.Value, from.conversion(r, to.Value)
 	d.history = d.history.withLatest(from).withLatest(to)
 }
 
@@ -188,7 +188,8 @@ func (e entry) follow(r result, p Permissions) entry {
 	case isWaived, p.Overwrite && e.Value != empty:
 		return entry{Value: e.Value, base: e.base}
 	case !e.isMusters(r):
-		return entry{Value: e.Entered, Owner: e.Owner, Entered: e.Entered, UsedSets: e.UsedSets}
+		earlier.Score = empty
+		return entry{Value: e.Entered, base: earlier, Owner: e.Owner, Entered: e.Entered, UsedSets: e.UsedSets}
 	}
 	return e
 }
@@ -224,9 +225,12 @@ func whyChanged(from, to entry, r result) reason {
 		return restored
 	case from.Owner != muster && from.Value == from.Entered:
 		return replaced
-	case to.Value == from.converted(r, to.Value):
+	}
+
+	switch conversion := from.conversion(r, to.Value); {
+	case to.Value == conversion:
 		return converted
-	case to.Value.isBelow(from.converted(r, to.Value)):
+	case to.Value.isBelow(conversion):
 		return lowered
 	}
 	return raised

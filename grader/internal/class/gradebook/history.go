@@ -90,11 +90,11 @@ func (h History) scoredRows() []string {
 	return keys
 }
 
-// hasRow reports whether a run has seen the row with a Student.Key. In the formats 1 to 4, only Students has the
-// rows without a score.
-func (h History) hasRow(key string) bool {
+// mayHaveSeen reports whether a run may have seen the row with a Student.Key. The formats 1 to 4 have recorded neither
+// their downloads nor the rows without a score.
+func (h History) mayHaveSeen(key string) bool {
 	_, isKnown := h.Rows[key]
-	return isKnown || slices.ContainsFunc(h.Students, func(s Student) bool { return s.Key == key })
+	return isKnown || h.Scale.Maximum != 0 && h.Downloads == nil
 }
 
 // CheckHistory returns an error if the earlier runs were for another assignment or other students.

@@ -150,8 +150,8 @@ func (a *accountant) aboutCell(s *Student, d decision) Remark {
 	scale := a.register.scale
 	change := fmt.Sprintf("was %s, is now %s", scale.inWords(d.before), scale.format(d.after))
 	switch {
-	case (d.reason == raised || d.reason == lowered) && d.converted != d.before:
-		return s.remark(change + " (the new maximum alone gives " + scale.format(d.converted) + ")")
+	case (d.reason == raised || d.reason == lowered) && d.conversion != d.before:
+		return s.remark(change + " (the new maximum alone gives " + scale.format(d.conversion) + ")")
 	case d.action == write && d.isMusters:
 		return s.remark(change)
 	case d.action == write:

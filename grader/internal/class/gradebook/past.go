@@ -33,23 +33,6 @@ func (a Adjustment) setKey(s *Student) string {
 	return fmt.Sprint(text.Fold(cmp.Or(cmp.Or(s.IDs...), s.label())), ": ", a.effect(), ": ", a.reason)
 }
 
-// UnconvertedAmounts returns the lines of the adjustments whose points were meant for another scale, and the maximum
-// of that scale. Those of students who have left are among them, since the next download may have their rows.
-func (r *Register) UnconvertedAmounts() (lines []int, was float64) {
-	past := r.History.Adjustments
-	if past.Maximum == 0 || past.Maximum == r.scale.Maximum {
-		return nil, 0
-	}
-
-	for _, a := range r.adjustments {
-		isOld := past.Rows == nil || slices.Contains(past.Rows, a.key())
-		if isOld && a.amount != 0 && !a.isPercent {
-			lines = append(lines, a.line)
-		}
-	}
-	return lines, past.Maximum
-}
-
 // recordAdjustments returns History.Adjustments for the next run. It also returns the students who have
 // handed in other work since their score was set, or since they got more points.
 func (r *Register) recordAdjustments() (next pastAdjustments, outdated []Remark) {

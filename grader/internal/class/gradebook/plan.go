@@ -6,8 +6,6 @@ import (
 	"maps"
 	"slices"
 	"time"
-
-	"muster/grader/internal/class/export"
 )
 
 // A Plan has a decision for each student of a class, and all that follows from those. Making one changes
@@ -85,8 +83,8 @@ func (p *Plan) decide(s *Student, r result) decision {
 // isZeroForWork reports whether a row that no run has seen has a 0 beside graded work, in Moodle. That 0 is not for
 // missing work, and Moodle enters none by itself, so it is a person's verdict.
 func (p *Plan) isZeroForWork(s *Student, r result) bool {
-	isZero := p.register.Book.form() == export.Moodle && valueOf(s.Cell) == "0"
-	return isZero && r.program != empty && !p.register.History.hasRow(s.Key)
+	isZero := p.register.Book.worksheet != nil && valueOf(s.Cell) == "0"
+	return isZero && r.program != empty && !p.register.History.mayHaveSeen(s.Key)
 }
 
 // Finished returns the history for the next run, once this one has written all its files.

@@ -91,7 +91,7 @@ func (r *Register) historyOnScale(cells map[string]shownCell) History {
 	case h.isRescaled(factor, cells):
 		return h.rescaled(factor, cells)
 	}
-	return h.unrescaled(result{Scale: r.scale, points: r.Points}, cells)
+	return h.withEnteredOn(result{Scale: r.scale, points: r.Points}, cells)
 }
 
 // factor returns the ratio of the gradebook's maximum to that of the last run. It is 1 in a first run.
@@ -99,23 +99,24 @@ func (r *Register) factor() float64 {
 	return r.scale.Maximum / cmp.Or(r.History.Scale.Maximum, r.scale.Maximum)
 }
 
-// unrescaled returns h after a new maximum that has left Muster's scores as they were. What a person has entered is
-// converted to the scale of a result if it lies under another value. If it has been converted in its cell, it is
+// withEnteredOn returns h after a new maximum that has left Muster's scores as they were. What a person has entered
+// is converted to the scale of a result if it lies under another value. If it has been converted in its cell, it is
 // still the same score, which a set that is not imported yet replaces.
-func (h History) unrescaled(r result, cells map[string]shownCell) History {
-	factor := r.Maximum / h.Scale.Maximum
+func (h History) withEnteredOn(r result, cells map[string]shownCell) History {
 	h.Rows = maps.Clone(h.Rows)
 	for key, row := range h.Rows {
 		c := cells[key]
 		h.Rows[key] = row.withEach(func(e *entry) {
-			e.rescaledBy = 1
-			if e.Entered != e.Value {
-				under := e.base
-				under.Score, under.Maximum = e.Entered, h.Scale.Maximum
-				e.Entered = under.on(r).Score
-			} else if converted := e.Value.times(factor, c.value); c.shows(converted) {
+			converted := e.Value.times(r.Maximum/h.Scale.Maximum, c.value)
+			switch {
+			case e.Owner != person:
+			case e.Value == empty || row.hasGiven(*e):
+				entered := base{Score: e.Entered, Maximum: h.Scale.Maximum, Points: e.Points, IsOutgrown: e.IsOutgrown}
+				e.Entered, e.Points, e.IsOutgrown = entered.on(r).Score, r.points, false
+			case c.shows(converted):
 				e.Value, e.Entered = converted, converted
 			}
+			e.valueMaximum = e.Maximum
 		})
 	}
 	return h
@@ -128,7 +129,8 @@ func (h History) rescaled(factor float64, cells map[string]shownCell) History {
 	for key, row := range h.Rows {
 		row.Last = rescale(key, row.Last)
 		h.Rows[key] = row.withEach(func(e *entry) {
-			e.Value, e.Entered, e.rescaledBy = rescale(key, e.Value), rescale(key, e.Entered), factor
+			e.Value, e.Entered = rescale(key, e.Value), rescale(key, e.Entered)
+			e.valueMaximum = factor * h.Scale.Maximum
 		})
 	}
 	for i, file := range h.Files {
@@ -146,7 +148,7 @@ func (h History) rescaled(factor float64, cells map[string]shownCell) History {
 func (h History) isRescaled(factor float64, cells map[string]shownCell) bool {
 	lead := 0
 	for key, c := range cells {
-		scores := scoresAmong(h.Rows[key].Entries)
+		scores := h.Rows[key].given(h.Rows[key].Entries)
 		if c.showsConverted(scores, factor) {
 			lead++
 		}

@@ -125,6 +125,50 @@ func TestScoreUnderASetIsConverted(t *testing.T) {
 	}
 }
 
+// Each term has a tutor's 16, and ends by deleting the set.
+func TestScoreUnderASetInOtherTerms(t *testing.T) {
+	set := func(m *term, amount float64) {
+		m.add(termRow{id: 1, verb: "set", amount: amount})
+		m.step()
+	}
+
+	for want, play := range map[string]func(m *term){
+		"16": func(m *term) { // The course has grown before the set.
+			m.worth = 125
+			m.step()
+			set(m, 18)
+			m.setMaximum(change{maximum: 25, worth: 125})
+		},
+		"64": func(m *term) { // The first of two changes is not imported.
+			set(m, 18)
+			m.setMaximum(change{maximum: 25, worth: 125})
+			m.run(Permissions{})
+			m.setMaximum(change{maximum: 100, worth: 125})
+		},
+		"80": func(m *term) { // The set has the same score.
+			set(m, 16)
+			m.setMaximum(change{maximum: 100, worth: 100})
+		},
+		"32": func(m *term) { // The set has the score that the tutor's becomes.
+			m.add(termRow{id: 1, verb: "set", amount: 20})
+			m.add(termRow{id: 1, verb: "add", amount: 12})
+			m.step()
+			m.setMaximum(change{maximum: 40, worth: 100})
+		},
+	} {
+		m := writtenTerm(t, canvasSite)
+		m.enter(1, "16")
+		m.step()
+		play(m)
+		m.expectQuestion("")
+		m.step()
+
+		m.rows = nil
+		m.step()
+		m.expect(want)
+	}
+}
+
 // The first student has 20, and then hands in a program that earns 0.
 func TestKeptScoreIsConverted(t *testing.T) {
 	for name, test := range map[string]struct {
@@ -239,7 +283,10 @@ func TestMoreThanAConversionIsRaisedOrLowered(t *testing.T) {
 			lowered: []string{"was 100, is now 50"},
 		},
 	} {
-		m := writtenTerm(t, moodleSite)
+		m := writtenTerm(t, canvasSite)
+		if test.change.rescales {
+			m = writtenTerm(t, moodleSite)
+		}
 		m.earned["s4"] = 50
 		m.rows = []termRow{{id: 3, verb: "deduct", amount: 20, unit: "%"}, {id: 1, verb: "deduct", amount: 4}}
 		m.step()
@@ -267,6 +314,23 @@ func TestRiseByTheFactorIsNoConversion(t *testing.T) {
 
 	if got := details(m.step().Outcome.Raised); !slices.Equal(got, []string{"was 20, is now 25"}) {
 		t.Errorf("got %q", got)
+	}
+}
+
+// The program earns 5 of 20, so the set is nearer to its score on the new scale than to that on the old one.
+func TestDeletedSetIsLoweredInEachRun(t *testing.T) {
+	m := writtenTerm(t, canvasSite)
+	m.earned["s1"] = 25
+	m.add(termRow{id: 1, verb: "set", amount: 18})
+	m.step()
+	m.rows = nil
+	m.setMaximum(change{maximum: 100, worth: 100})
+
+	want := []string{"was 18, is now 25 (the new maximum alone gives 90)"}
+	for range 2 {
+		if got := details(m.run(Permissions{}).Outcome.Lowered); !slices.Equal(got, want) {
+			t.Errorf("got %q", got)
+		}
 	}
 }
 

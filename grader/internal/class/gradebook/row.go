@@ -59,7 +59,8 @@ type rowHistory struct {
 type entry struct {
 	Value value `json:"value"`
 
-	// After a regrade, the base may be more than the program earns.
+	// After a regrade, the base may be more than the program earns. If a person owns the cell, the base has the
+	// course for which they have entered their score.
 	base
 
 	// Owner says who has filled the cell, apart from adjustments. Unless that is Muster, Entered is what
@@ -76,9 +77,8 @@ type entry struct {
 	// IsImported is true if Value was in a file that has been imported.
 	IsImported bool `json:"imported,omitempty"`
 
-	// rescaledBy is the factor by which the platform has multiplied Value. It is 0 unless this run has found a
-	// new maximum.
-	rescaledBy float64
+	// valueMaximum is the maximum for which Value stands, if this run has found a new one. It is not stored.
+	valueMaximum float64
 }
 
 func (e entry) hasSameValue(other entry) bool { return e.Value == other.Value }
@@ -86,9 +86,14 @@ func (e entry) hasSameValue(other entry) bool { return e.Value == other.Value }
 // isScore reports whether the value is a score that Muster has worked out.
 func (e entry) isScore() bool { return e.Value != empty && e.Value != e.Entered }
 
-// scoresAmong returns the entries whose values Muster has worked out.
-func scoresAmong(entries []entry) []entry {
-	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.isScore() })
+// hasGiven reports whether Muster has given the value of an entry. A set may give just what a person had entered.
+func (h rowHistory) hasGiven(e entry) bool {
+	return e.isScore() || e.Value != empty && e.Value == h.Last && h.Sets.exceeds(e.UsedSets)
+}
+
+// given returns those of some entries whose values Muster has given.
+func (h rowHistory) given(entries []entry) []entry {
+	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !h.hasGiven(e) })
 }
 
 type owner string

@@ -136,14 +136,12 @@ func (p *Plan) isExplained(s *Student) bool {
 	return d.isDue() && (!d.hasEarlierBase || s.adjustments != nil)
 }
 
-// ScoreInWords says what the gradebook has for a student after the last run's import, as in "Ann Lee (7) has 15 of
-// 20 points". It returns "" if no run has had a gradebook. The result is safe to print.
-func (h History) ScoreInWords(s *Student) string {
+// DescribeCell says what the gradebook has for a student after the last run's import, as in "Ann Lee (7) has 15 of
+// 20 points". It returns "" if that run has not seen the student's row. The result is safe to print.
+func (h History) DescribeCell(s *Student) string {
 	switch score := valueOf(s.Cell); {
-	case h.Scale.Maximum == 0:
-		return ""
 	case s.Key == "" || s.HasLeft:
-		return s.shownName() + " has no row"
+		return ""
 	case score == empty:
 		return s.shownName() + " has no score"
 	case !score.isNumber():

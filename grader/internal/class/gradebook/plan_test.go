@@ -1,6 +1,9 @@
 package gradebook
 
-import "testing"
+import (
+	"encoding/json"
+	"testing"
+)
 
 // The first student has a 0 before the first run, and then gets a deduction, which is deleted again.
 func TestWhoseZeroItIs(t *testing.T) {
@@ -51,11 +54,13 @@ func TestSetReplacesATutorsZero(t *testing.T) {
 	m.expect("0")
 }
 
-// Results of format 4 have no history of a row without a score, although a run has seen its 0.
+// The formats 1 to 4 have no history of a row without a score, although a run has seen its 0.
 func TestZeroThatAnEarlierFormatHasSeen(t *testing.T) {
 	m := writtenTerm(t, moodleSite)
 	m.site.enter(1, "0")
-	m.history = []byte(`{"students": [{"ids": ["Participant 1"], "key": "1", "cell": "0.00"}]}`)
+	history, err := ConvertHistory(OldResults{History: []byte(`{"scores": {"2": ["20"]}}`), Scale: Scale{Maximum: 20}})
+	m.check(err)
+	m.history, _ = json.Marshal(history)
 	m.add(termRow{id: 1, verb: "add", amount: 0})
 	m.step()
 	m.expect("20")
