@@ -188,6 +188,7 @@ func (p *Plan) aboutCourse() []cli.Question {
 		q.Facts += "This run's course is not the one that was handed out last."
 	case isLatest:
 		q.Facts += "It is the last handout from its folder, where Muster remembers none of the others."
+		q.IfNot = "restore the course that the students had, or name its folder with --features"
 	default:
 		q.Facts += "Usually, this is the wrong folder, or you have edited the course after the last handout."
 	}

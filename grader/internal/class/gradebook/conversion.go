@@ -34,14 +34,15 @@ func (r *Register) UnconvertedScores() (scores []Remark, was float64) {
 	before, now := r.History.Rows, r.historyOnScale(r.cells()).Rows
 	for _, s := range r.students {
 		c, row := r.cellOf(s), now[s.Key]
+		when := ""
 		if s.HasLeft && len(row.Entries) > 0 { // If the download is merely filtered, the cell is still there.
-			c.value = row.Entries[len(row.Entries)-1].Value
+			c.value, when = row.Entries[len(row.Entries)-1].Value, " in an earlier download"
 		}
 
 		isMusters := slices.ContainsFunc(row.given(slices.Concat(row.Entries, row.Covered)), c.showsEntry)
 		isConverted := c.showsConverted(before[s.Key].Entries, r.factor())
 		if c.value.isNumber() && c.value != "0" && !isMusters && !isConverted {
-			scores = append(scores, s.remark(r.scale.format(c.value)))
+			scores = append(scores, s.remark(r.scale.format(c.value)+when))
 		}
 	}
 	return scores, r.History.Scale.Maximum

@@ -143,20 +143,31 @@ func (h History) rescaled(factor float64, cells map[string]shownCell) History {
 }
 
 // isRescaled reports whether the platform has multiplied its scores by a factor. It does so with all or none, so
-// the majority decides. Only Muster's scores count, since an instructor converts their own by hand. A cell that
-// fits only the other case is a person's.
+// the majority decides. A cell that fits only the other case is a person's.
+//
+// Only Muster's scores count, since an instructor converts their own by hand. But a filtered download may have
+// none of them. So the others break a tie in Moodle, which is the platform that rescales.
 func (h History) isRescaled(factor float64, cells map[string]shownCell) bool {
-	lead := 0
+	own, all := 0, 0
 	for key, c := range cells {
-		scores := h.Rows[key].given(h.Rows[key].Entries)
-		if c.showsConverted(scores, factor) {
-			lead++
-		}
-		if slices.ContainsFunc(scores, c.showsEntry) {
-			lead--
-		}
+		row := h.Rows[key]
+		own += c.vote(row.given(row.Entries), factor)
+		all += c.vote(row.Entries, factor)
 	}
-	return lead > 0
+	return own > 0 || own == 0 && h.Scale.IsCapped && all > 0
+}
+
+// vote returns 1 if the cell shows one of the entries multiplied by a factor, and -1 if it shows one as it is. It
+// returns 0 for both or neither.
+func (c shownCell) vote(entries []entry, factor float64) int {
+	vote := 0
+	if c.showsConverted(entries, factor) {
+		vote++
+	}
+	if slices.ContainsFunc(entries, c.showsEntry) {
+		vote--
+	}
+	return vote
 }
 
 // showsConverted reports whether the cell shows the value of one of the entries, multiplied by a factor.

@@ -75,14 +75,34 @@ func TestScoresConvertedByHandShowNoRescaling(t *testing.T) {
 	m.expect("100", "75", "50")
 }
 
-// No cell has a score of Muster's yet, so none shows that Moodle has rescaled.
-func TestSetThatIsNotImportedSurvivesRescaling(t *testing.T) {
-	m := writtenTerm(t, moodleSite)
+// The first download with the new maximum has only the row with a tutor's score, which is converted.
+func TestFilteredDownloadWithoutAScoreOfMusters(t *testing.T) {
+	for kind, rescales := range map[siteKind]bool{moodleSite: true, canvasSite: false} {
+		m := writtenTerm(t, kind)
+		m.earned["s2"] = 75
+		m.enter(1, "14")
+		m.step()
+
+		m.setMaximum(change{maximum: 100, worth: 100, rescales: rescales})
+		m.enter(1, "70")
+		m.site.gone = map[int]bool{2: true, 3: true, 4: true, 5: true, 6: true}
+		m.step()
+
+		clear(m.site.gone)
+		m.earned["s2"] = 90
+		m.step()
+		m.expect("70", "90", "100")
+	}
+}
+
+func TestSetThatIsNotImportedReplacesAConvertedScore(t *testing.T) {
+	m := writtenTerm(t, canvasSite)
 	m.enter(1, "16")
 	m.add(termRow{id: 1, verb: "set", amount: 18})
 	m.run(Permissions{})
 
-	m.setMaximum(change{maximum: 100, worth: 100, rescales: true})
+	m.setMaximum(change{maximum: 100, worth: 100})
+	m.enter(1, "80")
 	m.step()
 	m.expect("90", "100")
 
@@ -228,7 +248,7 @@ func TestQuestionNamesWhatIsNotConverted(t *testing.T) {
 		want                 string
 	}{
 		{want: "line 2, line 3, s3 14, s4 13"},
-		{isFiltered: true, want: "line 2, line 3, s4 13, s3 14"},
+		{isFiltered: true, want: "line 2, line 3, s4 13, s3 14 in an earlier download"},
 		{rescales: true, want: "line 2, line 3, s4 65"},
 		{isFiltered: true, rescales: true, want: "line 2, line 3, s4 65"},
 	} {
