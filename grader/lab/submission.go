@@ -46,7 +46,7 @@ type builtSubmission struct {
 	// mu guards program. It is held while the program runs, so that a rebuild cannot delete it.
 	mu sync.Mutex
 
-	// program is nil if the build has failed.
+	// program is nil if the build or the start has failed.
 	program *student.Program
 
 	// folder is the folder of program, as the student knows it.
@@ -124,12 +124,9 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 	source, err := s.read()
 	if err == nil {
 		folder = text.EscapeLine(source.Dir)
-		program, err = student.BuildSubmission(ctx, *source, s.limits)
+		program, err = student.BuildAndStart(ctx, *source, s.limits)
 	}
 	s.replace(program, folder)
-	if err == nil {
-		err = program.CheckStart(ctx, s.limits)
-	}
 
 	if broken, ok := errors.AsType[*student.Broken](err); ok {
 		s.setStatus(live.Status{Text: "Your program cannot lead: " + broken.Reason + ".", Output: broken.Output})

@@ -140,7 +140,7 @@ func TestScriptThatDoesNotStart(t *testing.T) {
 	for _, text := range []string{"no first line\n", "#!/no/such/interpreter\n", "\x7fELF"} {
 		p := buildOnce(t, scripts(t, map[string]string{"run": text}))
 
-		broken, _ := errors.AsType[*Broken](p.CheckStart(t.Context(), testLimits(patient)))
+		broken, _ := errors.AsType[*Broken](p.checkStart(t.Context(), testLimits(patient)))
 		saysSo := broken != nil && strings.HasPrefix(broken.Reason, "your program does not start")
 		if !saysSo || strings.Contains(broken.Error(), p.scratch.Dir) {
 			t.Errorf("%q: got %v", text, broken)

@@ -192,7 +192,7 @@ func TestCheckStart(t *testing.T) {
 			limits.Start = short
 		}
 
-		err := withFaults(t, fault).CheckStart(t.Context(), limits)
+		err := withFaults(t, fault).checkStart(t.Context(), limits)
 		_, isBroken := errors.AsType[*Broken](err)
 		if !isBroken || !strings.HasPrefix(err.Error(), "your program does not start") ||
 			!strings.HasSuffix(err.Error(), ": "+want) {
@@ -202,7 +202,7 @@ func TestCheckStart(t *testing.T) {
 
 	// What a program does with a request is for the tests to judge.
 	for _, fault := range []string{"exit", "panic", "loop", "loud start"} {
-		if err := withFaults(t, fault).CheckStart(t.Context(), testLimits(patient)); err != nil {
+		if err := withFaults(t, fault).checkStart(t.Context(), testLimits(patient)); err != nil {
 			t.Errorf("%s: %v", fault, err)
 		}
 	}

@@ -49,7 +49,7 @@ func TestMissingRuntime(t *testing.T) {
 			}
 
 			delete(files, "build")
-			err = buildOnce(t, scripts(t, files)).CheckStart(t.Context(), testLimits(patient))
+			err = buildOnce(t, scripts(t, files)).checkStart(t.Context(), testLimits(patient))
 			_, isBroken = errors.AsType[*Broken](err)
 			if isBroken != (c.want == "") || !isBroken && message(err) != c.want {
 				t.Errorf("run: got %v, want %q", err, c.want)
@@ -105,7 +105,7 @@ case $1 in --print) printf '%s\n' "$0";; --version) echo v20.0.0;; *) exit 1;; e
 	program, err := Build(t.Context(), scripts(t, map[string]string{"main.js": "x"}), DefaultLimits())
 	if err == nil {
 		defer program.Close()
-		err = program.CheckStart(t.Context(), DefaultLimits())
+		err = program.checkStart(t.Context(), DefaultLimits())
 	}
 	broken, ok := errors.AsType[*Broken](err)
 	if !ok || !strings.HasSuffix(broken.Reason, "Node 20.0.0") ||
@@ -216,7 +216,7 @@ func TestClosedRuntime(t *testing.T) {
 		if p.scratch.UID != 0 {
 			want := "a runtime is missing: node99 is " + file +
 				", where the submission did not find it; install it in /usr or /opt"
-			if err := p.CheckStart(t.Context(), limits); message(err) != want {
+			if err := p.checkStart(t.Context(), limits); message(err) != want {
 				t.Errorf("%v: got %v, want %s", level, err, want)
 			}
 		}

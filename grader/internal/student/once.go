@@ -119,9 +119,9 @@ func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out
 	}
 }
 
-// CheckStart starts the program once, and returns a *Broken if the program ends or hangs before it
+// checkStart starts the program once, and returns a *Broken if the program ends or hangs before it
 // reads its input, as with an import that fails. The answer to the request does not matter.
-func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
+func (p *Program) checkStart(ctx context.Context, limits Limits) error {
 	process, err := p.start(limits)
 	if isBadFile(err) && p.Language == submission.Other { // The student wrote the run script.
 		return &Broken{Reason: p.failsTo("start") + ": " + strings.TrimSpace(p.readable(err.Error())), Own: true}

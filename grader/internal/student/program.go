@@ -120,7 +120,7 @@ func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits
 	return buildChecked(ctx, s, limits, (*Program).checkSyntax)
 }
 
-// BuildAndStart is like BuildSubmission followed by CheckStart, but quicker.
+// BuildAndStart is like BuildSubmission, but also returns a *Broken if the program does not start.
 func BuildAndStart(ctx context.Context, s submission.Submission, limits Limits) (*Program, error) {
 	return buildChecked(ctx, s, limits, (*Program).checkSyntaxAndStart)
 }

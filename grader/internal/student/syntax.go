@@ -23,13 +23,13 @@ func (p *Program) checkSyntax(ctx context.Context, limits Limits) error {
 	return nil
 }
 
-// checkSyntaxAndStart does the work of checkSyntax and CheckStart at once. An error in the syntax goes first.
+// checkSyntaxAndStart does the work of checkSyntax and checkStart at once. An error in the syntax goes first.
 func (p *Program) checkSyntaxAndStart(ctx context.Context, limits Limits) error {
 	starting, stop := context.WithCancel(ctx)
 	defer stop()
 
 	started := make(chan error, 1)
-	go func() { started <- panics.Try(func() error { return p.CheckStart(starting, limits) }) }()
+	go func() { started <- panics.Try(func() error { return p.checkStart(starting, limits) }) }()
 
 	err := p.checkSyntax(ctx, limits)
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
 // Every level works on this machine, so the other tests of this package skip none.
@@ -29,11 +30,10 @@ func TestCorrectPrograms(t *testing.T) {
 
 		limits := student.DefaultLimits()
 		limits.Request = 10 * time.Second // on a busy machine
-		program, err := student.Build(t.Context(), dir, limits)
+		source, err := submission.Read(dir)
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer program.Close()
 
 		for _, level := range []sandbox.Level{sandbox.Portable, sandbox.Restricted, sandbox.Full} {
 			t.Run(filepath.Base(dir)+"/"+level.String(), func(t *testing.T) {
@@ -41,12 +41,15 @@ func TestCorrectPrograms(t *testing.T) {
 					t.Fatal(err)
 				}
 
+				program, err := student.BuildAndStart(t.Context(), *source, limits)
+				if err != nil {
+					t.Fatal(err)
+				}
+				defer program.Close()
+
 				leader := program.Leader(limits)
 				defer leader.Close()
 				requests, correct := gradertest.OneMemberRequests()
-				if err := program.CheckStart(t.Context(), limits); err != nil {
-					t.Error(err)
-				}
 				for i, got := range gradertest.SendAll(t, leader, requests...) {
 					if !group.Same(got, correct[i]) {
 						t.Errorf("request %d: %v", i, group.Diff(correct[i], got))
