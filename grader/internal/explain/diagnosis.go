@@ -356,7 +356,11 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 	if c.Got.Fault != nil && d.Misreading == nil {
 		p.describeFault(c.Got.Fault)
 	}
-	if built := d.part.target.Built; built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {
+	built := d.part.target.Built
+	if built != nil && c.Got.HasFault(group.Exited) {
+		p.Hint = cmp.Or(p.Hint, built.ImportAdvice(c.Got.Fault.Quote))
+	}
+	if built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {
 		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 	}
 	if d.Symptom && d.part.mayTrustFalseLength(c) {

@@ -2,7 +2,6 @@ package student
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -151,8 +150,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	crash := l.program.readCrash(p.stderr.String())
 	fault := faultf(group.Exited, crash.cause(), "your program %s before it answered", p.howEnded())
 	fault.FullHeap = crash.hasFullHeap()
-	fault.Limit = cmp.Or(l.program.limitMet(l.limits, p.cmd.Excess(), crash.message),
-		l.program.importAdvice(crash.message))
+	fault.Limit = l.program.limitMet(l.limits, p.cmd.Excess(), crash.message)
 	fault.OverLimit = p.cmd.Excess() != ""
 	fault.IsBug = crash.isBug(l.program.Language, p.cmd.ProcessState.ExitCode())
 	switch {
@@ -164,7 +162,11 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 		fault.Cause = group.Finished
 	}
 
-	return group.Answer{Fault: withMessage(fault, crash.message), Place: crash.place}, nil
+	fault = withMessage(fault, crash.message)
+	if advice := l.program.ImportAdvice(crash.message); advice != "" {
+		fault.Detail += ". " + advice
+	}
+	return group.Answer{Fault: fault, Place: crash.place}, nil
 }
 
 // limitFault returns the fault for an error that isExhausted. Go and JavaScript answer with such an error

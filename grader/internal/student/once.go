@@ -197,7 +197,7 @@ func (p *Program) startError(process *process, limits Limits) error {
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
 // the outermost line that is more than an import. In the starter's main file, only a test call is.
 func (p *Program) startAdvice(c crash) string {
-	if advice := p.importAdvice(c.message); advice != "" {
+	if advice := p.ImportAdvice(c.message); advice != "" {
 		return advice
 	}
 	if !p.UsesStarter() || typingError.MatchString(c.message) {
@@ -214,9 +214,9 @@ func (p *Program) startAdvice(c crash) string {
 	return ""
 }
 
-// importAdvice returns advice if a runtime's message says that it cannot find a module, or else "". The
+// ImportAdvice returns advice if a runtime's message says that it cannot find a module, or else "". The
 // module is a path, such as "./Helper.js", or a dotted name, such as "utils.helper".
-func (p *Program) importAdvice(message string) string {
+func (p *Program) ImportAdvice(message string) string {
 	const typoEvery = 4 // A name is similar if at most one letter in so many differs.
 
 	m := missingModule.FindStringSubmatch(message)

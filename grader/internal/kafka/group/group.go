@@ -161,7 +161,7 @@ type Fault struct {
 	// Cause is empty if the cause is not known.
 	Cause Cause
 
-	// Limit states the limit which a crashed program has met, such as that on its memory or its imports. It may be "".
+	// Limit states the limit which a crashed program has met, such as that on its memory. It may be "".
 	Limit string
 
 	// OverLimit is true if the sandbox stopped the program for exceeding that limit.
