@@ -358,7 +358,7 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 	}
 	built := d.part.target.Built
 	if built != nil && c.Got.HasFault(group.Exited) {
-		p.Hint = cmp.Or(p.Hint, built.ImportAdvice(c.Got.Fault.Quote))
+		p.Hint = cmp.Or(p.Hint, built.ImportAdvice(c.Got.Fault.Quote, c.Got.Place))
 	}
 	if built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {
 		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."

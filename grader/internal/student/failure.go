@@ -163,7 +163,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	}
 
 	fault = withMessage(fault, crash.message)
-	if advice := l.program.ImportAdvice(crash.message); advice != "" {
+	if advice := l.program.ImportAdvice(crash.message, crash.place); advice != "" {
 		fault.Detail += ". " + advice
 	}
 	return group.Answer{Fault: fault, Place: crash.place}, nil

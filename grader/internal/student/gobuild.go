@@ -141,7 +141,8 @@ func (p *Program) goError(output string) error {
 	}
 
 	output = missingImport.ReplaceAllString(output,
-		"$1$2 cannot be imported: only Go's standard library and folders inside your own can")
+		"$1$2 is not found. Check how the import spells it. "+
+			"Only Go's standard library and folders inside your own can be imported")
 	output = missingEmbed.ReplaceAllString(output, "$1 cannot be embedded: your program can only use its .go files")
 	output = goPosition.ReplaceAllStringFunc(output, func(position string) string {
 		m := goPosition.FindStringSubmatch(position)

@@ -9,7 +9,8 @@ import (
 	"muster/grader/internal/student/submission"
 )
 
-const cannotImport = " cannot be imported: only Go's standard library and folders inside your own can"
+const cannotImport = " is not found. Check how the import spells it. " +
+	"Only Go's standard library and folders inside your own can be imported"
 
 // The go command refuses what is not the student's own or the standard library's.
 func TestNotAllowed(t *testing.T) {

@@ -7,13 +7,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os/exec"
-	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
-
-	"github.com/agnivade/levenshtein"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/sandbox"
@@ -197,7 +193,7 @@ func (p *Program) startError(process *process, limits Limits) error {
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
 // the outermost line that is more than an import. In the starter's main file, only a test call is.
 func (p *Program) startAdvice(c crash) string {
-	if advice := p.ImportAdvice(c.message); advice != "" {
+	if advice := p.ImportAdvice(c.message, c.place); advice != "" {
 		return advice
 	}
 	if !p.UsesStarter() || typingError.MatchString(c.message) {
@@ -212,38 +208,6 @@ func (p *Program) startAdvice(c crash) string {
 		}
 	}
 	return ""
-}
-
-// ImportAdvice returns advice if a runtime's message says that it cannot find a module, or else "". The
-// module is a path, such as "./Helper.js", or a dotted name, such as "utils.helper".
-func (p *Program) ImportAdvice(message string) string {
-	const typoEvery = 4 // A name is similar if at most one letter in so many differs.
-
-	m := missingModule.FindStringSubmatch(message)
-	if m == nil {
-		return ""
-	}
-	module := m[1]
-	if why := p.WhyNotGraded(path.Base(filepath.ToSlash(module))); why != "" {
-		return why
-	}
-
-	wanted := strings.Split(strings.ToLower(path.Base(filepath.ToSlash(module))), ".")
-	isWanted := func(name string) bool {
-		return slices.ContainsFunc(wanted, func(part string) bool {
-			return levenshtein.ComputeDistance(part, strings.ToLower(name)) <= (len(name)+1)/typoEvery
-		})
-	}
-	for _, file := range p.Files.Names() {
-		if slices.ContainsFunc(strings.Split(strings.TrimSuffix(file, path.Ext(file)), "/"), isWanted) {
-			return "You have a file " + text.EscapeLine(p.path(file)) + ". Check how the import spells it."
-		}
-	}
-
-	if strings.HasPrefix(module, ".") || filepath.IsAbs(module) {
-		return "Your folder has no such file."
-	}
-	return "Only the standard library and your own files can be imported, even if more is installed."
 }
 
 // isBadFile reports whether a process could not be started because the submission's file

@@ -1,0 +1,57 @@
+package student
+
+import (
+	"testing"
+
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+func TestImportAdvice(t *testing.T) {
+	const (
+		spelling = "Check how the import spells it."
+		unknown  = spelling + " Only the standard library and your own files can be imported, even if more is installed."
+	)
+
+	for _, c := range []struct{ module, file, importer, want string }{
+		{"helpers", "helpers.js", "decode.js", `To import it, write "./helpers.js".`},
+		{"helpers.js", "helpers.js", "decode.js", `To import it, write "./helpers.js".`},
+		{"./helpers", "helpers.cjs", "decode.js", `To import it, write "./helpers.cjs".`},
+		{"./helpers", "lib/helpers.js", "decode.js", `To import it, write "./lib/helpers.js".`},
+		{"./lib/helpers", "lib/helpers.js", "lib/a.js", `To import it, write "./helpers.js".`},
+		{"./helpers", "helpers.js", "lib/a.js", `To import it, write "../helpers.js".`},
+		{"lib", "lib/index.js", "decode.js", `To import it, write "./lib/index.js".`},
+		{"./helpers", "lib/helpers.js", "", "Check the path in the import."},
+		{"./Helpers", "helpers.js", "decode.js", spelling},
+		{"./helper", "helpers.js", "decode.js", spelling},
+	} {
+		checkImportAdvice(t, submission.JavaScript, "Cannot find module '"+c.module+"'", c.file, c.importer,
+			"You have a file "+c.file+". "+c.want)
+	}
+
+	for _, c := range []struct{ module, file, want string }{
+		{"helpers", "lib/helpers.py", "You have a file lib/helpers.py. Its name in an import is lib.helpers."},
+		{"lib.helpers", "helpers.py", "You have a file helpers.py. Its name in an import is helpers."},
+		{"helpers.py", "helpers.py", "You have a file helpers.py. Its name in an import is helpers."},
+		{"helpers", "my lib/helpers.py", "You have a file my lib/helpers.py. Check the path in the import."},
+		{"lib.helper", "lib/helpers.py", "You have a file lib/helpers.py. " + spelling},
+		{"libs", "lib/helpers.py", "You have a file lib/helpers.py. " + spelling},
+		{"lib.tools", "lib/helpers.py", unknown},
+		{"structs", "helpers.py", unknown},
+	} {
+		checkImportAdvice(t, submission.Python, "No module named '"+c.module+"'", c.file, "decode.py", c.want)
+	}
+}
+
+func checkImportAdvice(t *testing.T, l submission.Language, message, file, importer, want string) {
+	t.Helper()
+	var at text.Place
+	if importer != "" {
+		at = text.Place{File: importer, Line: 1}
+	}
+
+	p := Program{Submission: submission.Submission{Language: l, Dir: ".", Files: submission.Files{file: nil}}}
+	if got := p.ImportAdvice(message, at); got != want {
+		t.Errorf("%s, beside %s:\ngot  %s\nwant %s", message, file, got, want)
+	}
+}
