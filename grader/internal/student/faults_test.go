@@ -58,11 +58,16 @@ func at(t *testing.T, code string) string {
 }
 
 func TestCrash(t *testing.T) {
+	killed := "killed"
+	if runtime.GOOS == "linux" {
+		killed = "killed, perhaps because memory ran out"
+	}
+
 	details := map[string]string{
 		"exit":              ended,
 		"half a line, exit": ended,
 		"own session, exit": "your program ended with exit status 1 before it answered",
-		"kills itself":      "your program was stopped by a signal (killed) before it answered",
+		"kills itself":      "your program was stopped by a signal (" + killed + ") before it answered",
 
 		"panic":         ended2 + "panic: boom at m1" + at(t, "boom at"),
 		"index":         ended2 + "panic: runtime error: index out of range [100] with length 1" + at(t, "*100]"),

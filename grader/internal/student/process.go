@@ -161,6 +161,8 @@ func (p *process) howEnded() string {
 		return "started too many threads"
 	case state.Success():
 		return "ended"
+	case signal == int(syscall.SIGKILL) && runtime.GOOS == "linux": // The OOM killer sends this signal.
+		return "was stopped by a signal (killed, perhaps because memory ran out)"
 	case signal > 0 && signal <= lastSignal && !windows:
 		return fmt.Sprintf("was stopped by a signal (%v)", syscall.Signal(signal))
 	}
