@@ -85,6 +85,25 @@ func TestCatchingAFailedAllocation(t *testing.T) {
 	}
 }
 
+// Each of these decoders is just above the limit, and only for a moment.
+func TestFillingAFalseLength(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux limits the memory that is filled")
+	}
+	const concat, fill = "Buffer.concat([metadata], n);", "new Uint8Array(n).fill(0);"
+
+	for code, points := range map[string]int{
+		concat: 94, fill: 94,
+		"try { " + concat + ` } catch { throw new Error("bad"); }`: 100,
+	} {
+		files := solutionIn(t, "javascript")
+		files["decode.js"] = strings.Replace(files["decode.js"], "if (n", "if (n > 0) { "+code+" } if (n", 1)
+		if r := gradeWith(t, files.Write(t, t.TempDir()), must(shipped()), final()); r.Points != points {
+			t.Errorf("%s: got %d points, want %d", code, r.Points, points)
+		}
+	}
+}
+
 // This draft has no check yet, so it returns two billion bytes.
 func TestReturningAHugeBuffer(t *testing.T) {
 	const unchecked = "position + length > metadata.length ? Buffer.alloc(length) : take(length)"

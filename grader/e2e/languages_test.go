@@ -65,13 +65,10 @@ func TestAllocatingAFalseLength(t *testing.T) {
 		t.Skip("memory is limited on Linux only")
 	}
 
-	// One buffer alone is so close to the limit that Node can answer between two polls of its memory.
-	const twoBuffers = "if (n > 0) Buffer.alloc(n, 1).equals(Buffer.alloc(n, 1));"
-
 	for _, c := range []struct{ file, before, code string }{
 		{file: "../../solution/decode.go", before: "if n < 0 {", code: "clear(make([]byte, max(n, 0))); "},
 		{file: "../languages/python/solution/decode.py", before: "data = ", code: "bytearray(max(n, 0)); "},
-		{file: "../languages/javascript/solution/decode.js", before: "if (n", code: twoBuffers},
+		{file: "../languages/javascript/solution/decode.js", before: "if (n", code: "if (n > 0) Buffer.alloc(n, 1);"},
 		{file: "../languages/java/solution/Decode.java", before: "if (n", code: "var b = new byte[n < 0 ? 0 : n];"},
 	} {
 		name := filepath.Base(c.file)

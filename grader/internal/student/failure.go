@@ -169,6 +169,14 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	return group.Answer{Fault: fault, Place: crash.place}, nil
 }
 
+// memoryFault returns the fault for an answer that came only after the program had exceeded the memory limit.
+// It is the same as if the sandbox had stopped the program in time.
+func (l *Leader) memoryFault() *group.Fault {
+	fault := faultf(group.Exited, group.OutOfMemory, "your program ran out of memory before it answered")
+	fault.Limit, fault.OverLimit = l.program.limitMet(l.limits, sandbox.OutOfMemory, ""), true
+	return withMessage(fault, "")
+}
+
 // limitFault returns the fault for an error that isExhausted. Go and JavaScript answer with such an error
 // where Python and Java crash, so it counts as a crash too.
 func (l *Leader) limitFault(refusal string) *group.Fault {

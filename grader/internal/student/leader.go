@@ -54,8 +54,14 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 
 	used := l.process
 	first, err := l.sendOnce(ctx, req)
-	if l.program.Language == submission.JavaScript && first.ExceedsLimit() && claimsHugeData(req) {
-		return l.retryWithoutUnused(ctx, req, first)
+	if l.program.Language == submission.JavaScript && claimsHugeData(req) {
+		if l.hasExceededMemory() {
+			l.Close()
+			first = group.Answer{Fault: l.memoryFault(), Took: first.Took}
+		}
+		if first.ExceedsLimit() {
+			return l.retryWithoutUnused(ctx, req, first)
+		}
 	}
 	mayHaveLeftovers := used != nil &&
 		(first.HasCause(group.Exhausted) || first.HasCause(group.OutOfMemory) && used.calls > manyCalls)
@@ -80,6 +86,24 @@ func (l *Leader) sendAlone(ctx context.Context, req group.Request) (group.Answer
 
 	alone.limits.delaysGC = true
 	return alone.sendOnce(ctx, req)
+}
+
+// hasExceededMemory reports whether the process, if there is one, has been above the memory limit.
+//
+// The sandbox polls the memory in use. A decoder that fills a buffer of 2 GiB is just above the limit, and
+// may answer between two polls, so chance would decide its score. The peak leaves no such gap. But it also
+// counts the pages of files, so it would tighten the limit for any other request.
+func (l *Leader) hasExceededMemory() bool {
+	p := l.process
+	if p == nil {
+		return false
+	}
+
+	peak, isEnding := p.cmd.PeakMemory()
+	if peak > l.program.resources(l.limits).Memory {
+		return true
+	}
+	return isEnding && waitForEnd(p.cmd, p.gone, l.limits.Start) && p.cmd.Excess() == sandbox.OutOfMemory
 }
 
 // retryWithoutUnused repeats a request in a process that does not get maxUnused. It returns first, the

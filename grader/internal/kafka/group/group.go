@@ -164,7 +164,7 @@ type Fault struct {
 	// Limit states the limit which a crashed program has met, such as that on its memory. It may be "".
 	Limit string
 
-	// OverLimit is true if the sandbox stopped the program for exceeding that limit.
+	// OverLimit is true if Muster stopped the program for exceeding that limit.
 	OverLimit bool
 
 	// IsBug is true for a crash that no machine can cause, such as an index out of range.

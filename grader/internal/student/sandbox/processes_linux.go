@@ -124,6 +124,31 @@ func memoryOf(pids []int) uint64 {
 	return pages * uint64(os.Getpagesize())
 }
 
+// PeakMemory returns the most resident memory that one of the program's processes has had so far, in bytes.
+// Unlike for Limits.Memory, the pages of files count. isEnding reports whether a process has ended or is
+// ending, so that its peak is lost. If the kernel shows no peaks, PeakMemory returns zero values.
+func (c *Cmd) PeakMemory() (peak uint64, isEnding bool) {
+	_, err := os.Stat("/proc/thread-self/children")
+	if err != nil || peakOf(os.Getpid()) == 0 {
+		return 0, false
+	}
+
+	pids := descendants(c.Process.Pid)
+	for _, pid := range pids {
+		own := peakOf(pid)
+		peak, isEnding = max(peak, own), isEnding || own == 0
+	}
+	return peak, isEnding || pids == nil
+}
+
+// peakOf returns the peak resident memory (VmHWM) of a process in bytes, or 0 if it has none.
+func peakOf(pid int) uint64 {
+	_, rest, _ := bytes.Cut(readProc("/proc/"+strconv.Itoa(pid)+"/status"), []byte("\nVmHWM:"))
+	number, _, _ := bytes.Cut(rest, []byte("kB"))
+	kibibytes, _ := strconv.ParseUint(string(bytes.TrimSpace(number)), 10, 64)
+	return kibibytes << 10
+}
+
 // threadsOf returns the total number of threads of some processes.
 func threadsOf(pids []int) uint64 {
 	threads := 0

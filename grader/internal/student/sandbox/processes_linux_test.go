@@ -1,6 +1,7 @@
 package sandbox
 
 import (
+	"fmt"
 	"testing"
 	"time"
 )
@@ -40,4 +41,28 @@ func TestActivity(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestPeakMemory(t *testing.T) {
+	const filled = 16 << 20
+
+	atEachLevel(t, func(t *testing.T, c *Sandbox) {
+		seconds := uniqueSeconds()
+		script := fmt.Sprintf(`x=$(printf %%%ds ""); x=; sleep "%s"; exit`, filled, seconds)
+		cmd := newScript(t, c, script, DefaultLimits())
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+
+		waitUntil(t, "the shell has freed its memory", func() bool { return running("sleep " + seconds) })
+		if peak, isEnding := cmd.PeakMemory(); peak < filled || peak > 16*filled || isEnding {
+			t.Errorf("while the program runs: %d bytes, ending: %t", peak, isEnding)
+		}
+
+		cmd.Kill()
+		_ = cmd.Wait()
+		if peak, isEnding := cmd.PeakMemory(); peak != 0 || !isEnding {
+			t.Errorf("after its end: %d bytes, ending: %t", peak, isEnding)
+		}
+	})
 }

@@ -39,6 +39,9 @@ func (c *Cmd) Excess() Excess { return "" }
 // Activity returns zero values, because the grader can measure a process's activity only on Linux.
 func (c *Cmd) Activity() (used time.Duration, ready bool) { return 0, false }
 
+// PeakMemory returns zero values, because the grader can measure a process's memory only on Linux.
+func (c *Cmd) PeakMemory() (peak uint64, isEnding bool) { return 0, false }
+
 // claimUser returns 0: programs run as the grader's user.
 func claimUser() (uid int, release func(), err error) { return 0, func() {}, nil }
 
