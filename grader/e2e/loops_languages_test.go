@@ -54,6 +54,9 @@ func TestEndlessLoopIsPointedOut(t *testing.T) {
 
 				const want = "The usual cause is a loop that never ends. The recording stops at starter/%s:%d."
 				checkContains(t, screen, fmt.Sprintf(want, code.file, strings.Count(before, "\n")+1))
+				if style == "java" && name == "keeps" { // The others may run out of time first.
+					checkContains(t, screen, "Not run after a memory limit")
+				}
 				if strings.Contains(screen, "too much") {
 					t.Errorf("the print is blamed in: %s", screen)
 				}

@@ -42,8 +42,8 @@ type ruleResult struct {
 	// stoppedBy is report.Crash or report.Timeout if one of these has ended the rule, and otherwise "".
 	stoppedBy string
 
-	// ranAway is true if the rule has ended at a timeout or a like limit; see isRunaway.
-	ranAway bool
+	// limit is set if the rule has ended at a timeout or a like limit; see runawayLimit.
+	limit report.Limit
 }
 
 type testResult struct {

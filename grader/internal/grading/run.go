@@ -51,7 +51,7 @@ func runRule(
 				if answer.HasFault(group.TimedOut) {
 					result.stoppedBy = report.Timeout
 				}
-				result.ranAway = isRunaway(request, answer)
+				result.limit = runawayLimit(request, answer)
 				return result, nil
 			}
 			if test.status != report.Passed {
@@ -68,14 +68,21 @@ func runRule(
 	return result, nil
 }
 
-// isRunaway reports whether the program has been stopped at a limit that it would probably reach in each
-// further rule too. That is not so if it has run out of memory on bytes that it must refuse: it has believed a
-// false length, and may pass all rules with valid bytes.
-func isRunaway(request course.Request, answer group.Answer) bool {
-	if answer.HasCause(group.OutOfMemory) && request.AcceptsRefusal() {
-		return false
+// runawayLimit returns the limit that a crashed or late program has reached, if it would probably reach it in
+// each further rule too, or else "". That is not so if it has run out of memory on bytes that it must refuse:
+// it has believed a false length, and may pass all rules with valid bytes.
+func runawayLimit(request course.Request, answer group.Answer) report.Limit {
+	switch {
+	case answer.HasFault(group.TimedOut):
+		return report.TimeLimit
+	case !answer.Fault.OverLimit && !answer.Fault.FullHeap:
+		return ""
+	case !answer.HasCause(group.OutOfMemory):
+		return report.FileOrThreadLimit
+	case request.AcceptsRefusal():
+		return ""
 	}
-	return answer.ExceedsLimit()
+	return report.MemoryLimit
 }
 
 func tooSlow(limit time.Duration) group.Answer {
@@ -122,7 +129,7 @@ func (a *attempt) runLevel(ctx context.Context, leader group.Leader, level *leve
 // a rule without points, if the level also has rules with points: those must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
-	return a.Mode == Practice && isShown && result.ranAway
+	return a.Mode == Practice && isShown && result.limit != ""
 }
 
 // runLevels runs levels concurrently, each with its own process. The first error ends them all.

@@ -205,14 +205,18 @@ func TestTimeoutWaitsItsTurn(t *testing.T) {
 // In practice every limit ends a level as a timeout does, but a final grading runs all rules.
 func TestLimitEndsItsLevel(t *testing.T) {
 	t.Parallel()
-	const skipped = `Not run after a crash (first in "Ranges"): 3 rules.`
+	const (
+		memory  = `Not run after a memory limit (first in "Ranges"): 3 rules.`
+		threads = `Not run after a limit on files or threads (first in "Ranges"): 3 rules.`
+	)
 
 	for name, test := range map[string]struct {
 		fault group.Fault
 		want  string
 	}{
-		"memory":             {fault: group.Fault{OverLimit: true, Cause: group.OutOfMemory}, want: skipped},
-		"threads":            {fault: group.Fault{OverLimit: true, Cause: group.Exhausted}, want: skipped},
+		"memory":             {fault: group.Fault{OverLimit: true, Cause: group.OutOfMemory}, want: memory},
+		"full heap":          {fault: group.Fault{FullHeap: true, Cause: group.OutOfMemory}, want: memory},
+		"threads":            {fault: group.Fault{OverLimit: true, Cause: group.Exhausted}, want: threads},
 		"refused allocation": {fault: group.Fault{Cause: group.OutOfMemory}},
 		"panic":              {},
 	} {
@@ -234,10 +238,26 @@ func TestLimitEndsItsLevel(t *testing.T) {
 	}
 }
 
+func TestEachLimitThatSkipsRulesIsNamed(t *testing.T) {
+	t.Parallel()
+	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+		if req.Op == group.Decode {
+			return hang
+		}
+		return group.Answer{Fault: &group.Fault{Kind: group.Exited, FullHeap: true, Cause: group.OutOfMemory}}
+	})
+
+	const want = "Not run after a timeout and a memory limit ("
+	if got := grade(t, small(), program).SkippedInWords(); !strings.HasPrefix(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // A decoder that believes a false length is still correct for valid bytes.
 func TestMemoryForInvalidBytesEndsNoLevel(t *testing.T) {
 	t.Parallel()
 	full := group.Answer{Fault: &group.Fault{Kind: group.Exited, OverLimit: true, Cause: group.OutOfMemory}}
+	heap := group.Answer{Fault: &group.Fault{Kind: group.Exited, FullHeap: true, Cause: group.OutOfMemory}}
 	invalid := course.Request{Judge: func(a group.Answer) []string {
 		if a.Refusal == "" {
 			return []string{"the bytes are invalid"}
@@ -245,7 +265,7 @@ func TestMemoryForInvalidBytesEndsNoLevel(t *testing.T) {
 		return nil
 	}}
 
-	for answer, wantsRest := range map[*group.Answer]bool{&full: true, &hang: false} {
+	for answer, wantsRest := range map[*group.Answer]bool{&full: true, &heap: true, &hang: false} {
 		first := &course.Test{Requests: func() []course.Request { return []course.Request{invalid} }}
 		rules := []*course.Rule{{Name: "Invalid", Tests: []*course.Test{first}}, {Tests: []*course.Test{testOf("a")}}}
 		c := &course.Course{Levels: []*course.Level{{Rules: rules}}}

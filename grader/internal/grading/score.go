@@ -23,7 +23,7 @@ func score(levels []*levelResult) report.Scorecard {
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			if !rule.Hidden {
 				row.Description, row.File = rule.Description, rule.File
-				row.NotRun, row.StoppedBy = rule.count(report.NotRun), rule.stoppedBy
+				row.NotRun, row.StoppedBy, row.Limit = rule.count(report.NotRun), rule.stoppedBy, rule.limit
 			}
 			scored.Rules = append(scored.Rules, row)
 

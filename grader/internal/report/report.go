@@ -274,6 +274,9 @@ type Rule struct {
 	StoppedBy string `json:"stoppedBy,omitempty"`
 	NotRun    int    `json:"notRun,omitempty"`
 
+	// Limit is set if that crash or timeout is of a kind that ends a level; see Level.StoppedAt.
+	Limit Limit `json:"-"`
+
 	// Hidden is true if the rule is kept secret from students. Name then contains only the rule's
 	// number, and File is empty.
 	Hidden bool `json:"hidden,omitempty"`
@@ -289,6 +292,16 @@ type Rule struct {
 const (
 	Crash   = "crash"
 	Timeout = "timeout"
+)
+
+// A Limit names a limit that a program has reached. It continues "Not run after".
+type Limit string
+
+// These limits end a level in practice.
+const (
+	TimeLimit         Limit = "a timeout"
+	MemoryLimit       Limit = "a memory limit"
+	FileOrThreadLimit Limit = "a limit on files or threads"
 )
 
 // IsCutShort reports whether the rule has stopped at a fault, or has tests that were not run.

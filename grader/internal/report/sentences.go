@@ -45,12 +45,12 @@ func (r *Report) TestsRun() string {
 	return fmt.Sprintf("%d of %d tests run", len(r.Tests), len(r.Tests)+r.NotRun)
 }
 
-// skipped returns how many rules were skipped, and the first rule that has caused a skip.
-func (r *Report) skipped() (rules int, after Rule) {
+// skipped returns how many rules were skipped, and the rules that have caused a skip.
+func (r *Report) skipped() (rules int, after []Rule) {
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
-			if rule.Name == level.StoppedAt && rules == 0 {
-				after = rule
+			if rule.Name == level.StoppedAt && slices.ContainsFunc(level.Rules, isSkipped) {
+				after = append(after, rule)
 			}
 			if rule.Skipped {
 				rules++
@@ -60,15 +60,24 @@ func (r *Report) skipped() (rules int, after Rule) {
 	return rules, after
 }
 
+func isSkipped(r Rule) bool { return r.Skipped }
+
 // SkippedInWords says how many rules were not run because of a timeout or another limit, or returns "".
 func (r *Report) SkippedInWords() string {
 	rules, after := r.skipped()
-	if rules == 0 {
+	if after == nil {
 		return ""
 	}
 
-	const words = `Not run after a %s (first in "%s"): %s.`
-	return fmt.Sprintf(words, after.StoppedBy, text.EscapeLine(after.Name), text.Count(rules, "rule"))
+	var limits []string
+	for _, rule := range after {
+		if !slices.Contains(limits, string(rule.Limit)) {
+			limits = append(limits, string(rule.Limit))
+		}
+	}
+
+	const words = `Not run after %s (first in "%s"): %s.`
+	return fmt.Sprintf(words, text.Enumerate(limits), text.EscapeLine(after[0].Name), text.Count(rules, "rule"))
 }
 
 // PointsInWords returns the points as every format shows them.
