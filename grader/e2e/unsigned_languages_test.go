@@ -67,3 +67,27 @@ func TestAllocatingForNullUserData(t *testing.T) {
 		})
 	}
 }
+
+func TestSignedByteInJava(t *testing.T) {
+	t.Parallel()
+	const two, four = "in.get() << 8 | in.get()", "in.get() << 24 | in.get() << 16 | in.get() << 8 | in.get()"
+
+	for name, edit := range map[string]struct{ old, new string }{
+		"name":  {"take(in, in.getShort())", "take(in, " + two + ")"},
+		"count": {"count = in.getInt()", "count = " + four},
+		"data":  {"length = in.getInt()", "length = " + four},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			files := solutionIn(t, "java")
+			checkContains(t, files["Decode.java"], edit.old)
+			files["Decode.java"] = strings.Replace(files["Decode.java"], edit.old, edit.new, 1)
+
+			r := grade(t, files.Write(t, t.TempDir()))
+			if got := namedIn(r); len(r.Problems) != 1 || !slices.Equal(got, []string{"signed-byte"}) {
+				t.Errorf("named %q among %d problems", got, len(r.Problems))
+			}
+			checkCrowdedVerdictFits(t, *asStarter(r))
+		})
+	}
+}

@@ -54,6 +54,13 @@ var decoderMistakes = []Mistake{
 		Needs:     refusesNull,
 	},
 	{
+		ID:    "signed-byte",
+		Ops:   inDecode,
+		Title: "You read a byte inside a number with a sign",
+		What:  "Only the first byte of a number has a sign. In the others, 80 to ff mean 128 to 255.",
+		Hint:  "Write (b & 0xff) for each of those bytes, before you combine them.",
+	},
+	{
 		ID:    "wrong-length-width",
 		Ops:   inDecode,
 		Title: "One of your numbers comes from too few or too many bytes",

@@ -1,6 +1,7 @@
 package mistake
 
 import (
+	"errors"
 	"math"
 	"regexp"
 	"slices"
@@ -47,6 +48,7 @@ func decoderMetamorphicTests() []metamorphicTest {
 		{id: "empty-user-data-as-null", relations: emptyAsNullRelations(), affects: readsEmptyAsNull},
 		{id: "trailing-bytes-refused", relations: trailingBytesRelations(), affects: refusesTail},
 		{id: "missing-tail-refused", relations: missingTailRelations(), affects: failsWithoutLaterFields},
+		{id: "signed-byte", relations: signedByteRelations(), affects: failsOnHighByte},
 	}
 	for last := range int16(newestVersion + 1) {
 		tests = append(tests, newerVersionTest(last))
@@ -150,6 +152,42 @@ func missingTailRelations() []relation {
 	return relations
 }
 
+// signedByteRelations returns relations that detect a number that is put together from signed bytes, as with
+// b[0]<<8 | b[1] in Java. Such a number is wrong exactly if a byte after its first has the high bit set.
+func signedByteRelations() []relation {
+	const highBit, secondByte = 0x80, 0x100
+
+	names := func(n int) []string { return slices.Repeat([]string{"a"}, n) }
+	var relations []relation
+	for _, with := range []func(n int) group.Request{
+		func(n int) group.Request { return subscription(0, someData, "", strings.Repeat("x", n)) },
+		func(n int) group.Request { return subscription(0, slices.Repeat(someData[:1], n), "", "a") },
+		func(n int) group.Request { return subscription(0, someData, "", names(n)...) },
+		func(n int) group.Request { return subscription(int16(n), someData, allLaterFields, "a") },
+	} {
+		// The number's last byte is the first in which the requests for two small numbers differ.
+		one, two, marked := with(1), with(2), with(1)
+		last := 0
+		for one.Metadata[last] == two.Metadata[last] {
+			last++
+		}
+		marked.Metadata[last] |= highBit
+
+		relations = append(relations, relation{
+			fromCorrect(with(highBit-1), with(highBit), failsOnHighByte),
+			// These rule out a limit on the size, bytes that are read as text, and a high bit that is dropped.
+			fromCorrect(with(secondByte+highBit-1), with(secondByte+highBit), failsOnHighByte),
+			withUserData(0, []byte{highBit, highBit}, isCorrect),
+			{base: one, changed: marked, holds: answersDiffer},
+		})
+	}
+	return relations
+}
+
+func answersDiffer(base, changed *counterexample.Case) bool {
+	return !group.Same(base.Got, changed.Got)
+}
+
 // newerVersionTest returns the test for a program that refuses all versions after last.
 func newerVersionTest(last int16) metamorphicTest {
 	refusesNewer := func(c *counterexample.Case) bool {
@@ -246,4 +284,22 @@ func refusesTail(c *counterexample.Case) bool {
 func failsWithoutLaterFields(c *counterexample.Case) bool {
 	strict := variant{knobs: reference.Knobs{AfterUserData: reference.TailRequired}}
 	return failsOnValid(c) && strict.predict(c.Request).Refusal != ""
+}
+
+// failsOnHighByte reports whether the program fails on a subscription in which the version, a count or a
+// length has a byte of 0x80 or more. That includes accepting a false length such as 7f ff ff ff, from which
+// signed bytes make -1.
+func failsOnHighByte(c *counterexample.Case) bool {
+	const highBits = 0x808080
+
+	s, err := wire.ReadHead(c.Request.Metadata)
+	if invalid, ok := errors.AsType[*wire.Error](err); ok {
+		return hasSubscription(c) && invalid.Claim&highBits != 0
+	}
+
+	bits := int(s.Version) | len(s.Topics) | len(s.UserData)
+	for _, name := range s.Topics {
+		bits |= len(name)
+	}
+	return c.Wrong() && bits&highBits != 0
 }

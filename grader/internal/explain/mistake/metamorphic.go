@@ -88,7 +88,7 @@ func runMetamorphicTests(
 	}
 
 	if op == group.Decode {
-		return append(findings, invalidBytesFindings(wrong)...)
+		return append(findings, invalidBytesFindings(unexplained(wrong, findings))...)
 	}
 
 	// A finding that only says when an assignor fails is a symptom: one bug can cause several such
