@@ -91,3 +91,23 @@ func TestSignedByteInJava(t *testing.T) {
 		})
 	}
 }
+
+// The request has 13 bytes, and the main file keeps 256 more.
+func TestSizeOfAShortenedAnswer(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ language, file, old, new, want string }{
+		{"go", "decode.go", ":= Subscription{", ":= Subscription{UserData: make([]byte, 5000), ", "(at least 269 bytes)"},
+		{"javascript", "decode.js", "? null", "? Buffer.alloc(5000)", "(at least 269 bytes)"},
+		{"javascript", "decode.js", "? null", "? Buffer.alloc(100)", "(100 bytes)"},
+		{"python", "decode.py", "None if", "bytes(500) if", "(500 bytes)"},
+	} {
+		t.Run(c.language+c.want, func(t *testing.T) {
+			t.Parallel()
+			files := solutionIn(t, c.language)
+			checkContains(t, files[c.file], c.old)
+			files[c.file] = strings.Replace(files[c.file], c.old, c.new, 1)
+
+			checkContains(t, grade(t, files.Write(t, t.TempDir())).Problems[0].Case.Got, c.want)
+		})
+	}
+}

@@ -62,8 +62,8 @@ func describeFields(a group.Answer) []string {
 	}
 	return []string{
 		fmt.Sprint("version ", s.Version),
-		"topics " + group.Names(s.Topics),
-		"userData " + group.UserData(s.UserData),
+		"topics " + s.Cut.Names(s.Topics),
+		"userData " + s.Cut.UserData(s.UserData),
 	}
 }
 
@@ -77,18 +77,18 @@ func (b *Bytes) markDifference(want, got group.Subscription) {
 	for i := range min(len(want.Topics), len(got.Topics)) {
 		if got.Topics[i] != want.Topics[i] {
 			b.markField(fmt.Sprintf("topics[%d].length", i), "this name is %s, but yours is %s",
-				group.Names(want.Topics[i:i+1]), group.Names(got.Topics[i:i+1]))
+				group.Names(want.Topics[i:i+1]), got.Cut.Names(got.Topics[i:i+1]))
 			return
 		}
 	}
 	if len(got.Topics) != len(want.Topics) {
 		topics := text.Count(len(want.Topics), "topic")
-		b.markField("topics.count", "%s, but your answer has %d", topics, len(got.Topics))
+		b.markField("topics.count", "%s, but your answer has %s", topics, got.Cut.Size(len(got.Topics)))
 		return
 	}
 
 	b.markField("userData.length", "the user data is %s, but yours is %s",
-		group.UserData(want.UserData), group.UserData(got.UserData))
+		group.UserData(want.UserData), got.Cut.UserData(got.UserData))
 }
 
 func (b *Bytes) markField(path, format string, args ...any) {

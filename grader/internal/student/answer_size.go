@@ -2,6 +2,10 @@ package student
 
 import "muster/grader/internal/kafka/group"
 
+// keptBeyondInput is how much longer than the input a decoded value can be before main.go or main.js
+// shortens it.
+const keptBeyondInput = 256
+
 // isOversized reports whether the result in a response is far longer than any correct result. Such
 // a result is not decoded, since a few bytes of JSON can take a hundred bytes of memory once
 // decoded.

@@ -93,6 +93,9 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		return group.Answer{Fault: l.program.quoting(line, id, fault)}, true
 	}
 
+	if answer.Subscription != nil {
+		answer.Subscription.Cut = group.Cut(len(req.Metadata) + keptBeyondInput)
+	}
 	if answer.Refusal == "" {
 		return answer, true
 	}

@@ -51,11 +51,11 @@ func diffSubscription(want, got Subscription) []string {
 	}
 	if !slices.Equal(want.Topics, got.Topics) {
 		const format = "the topics should be %s, but your answer has %s"
-		out = append(out, fmt.Sprintf(format, Names(want.Topics), Names(got.Topics)))
+		out = append(out, fmt.Sprintf(format, Names(want.Topics), got.Cut.Names(got.Topics)))
 	}
 	if !sameUserData(want.UserData, got.UserData) {
 		const format = "the user data should be %s, but in your answer it is %s"
-		out = append(out, fmt.Sprintf(format, UserData(want.UserData), UserData(got.UserData)))
+		out = append(out, fmt.Sprintf(format, UserData(want.UserData), got.Cut.UserData(got.UserData)))
 	}
 	return out
 }

@@ -42,6 +42,9 @@ type Subscription struct {
 	Version  int16
 	Topics   []string
 	UserData []byte // UserData is nil for null, which is not the same as empty.
+
+	// Cut is set in the answer of a student's program. It has no bearing on whether the answer is correct.
+	Cut Cut
 }
 
 // Assignment says which partitions each member owns. It maps a member id, and then a topic name, to

@@ -153,6 +153,23 @@ func TestDiff(t *testing.T) {
 				"the user data should be null, but in your answer it is empty"},
 		},
 		{
+			name: "values that were cut",
+			want: decoded(0, nil, "a"),
+			got: Answer{Subscription: &Subscription{
+				Topics: []string{strings.Repeat("x", 20), strings.Repeat("y", 19)}, UserData: make([]byte, 20), Cut: 20,
+			}},
+			lines: []string{
+				`the topics should be "a", but your answer has "xxx…" (at least 20 bytes), "yyy…" (19 bytes)`,
+				"the user data should be null, but in your answer it is 00 00 00 … (at least 20 bytes)"},
+		},
+		{
+			name: "a list that was cut",
+			want: decoded(0, nil),
+			got:  Answer{Subscription: &Subscription{Topics: make([]string, 9), Cut: 9}},
+			lines: []string{
+				`the topics should be none, but your answer has "", "", "", "", "", "", "", "", ... (at least 9 in all)`},
+		},
+		{
 			name: "an error is right",
 			want: Answer{Refusal: "no"},
 			got:  decoded(0, nil),

@@ -40,9 +40,24 @@ func Ranges(partitions []int32) string {
 	return strings.Join(ranges, " ")
 }
 
+// A Cut is the length to which a main file may have shortened the list of topics, each name and the user data
+// of an answer. A value of that length may have been longer. The zero Cut shortens nothing.
+type Cut int
+
+// Size returns a value's length as text, such as "12" or "at least 269".
+func (c Cut) Size(length int) string {
+	if c > 0 && length == int(c) {
+		return fmt.Sprint("at least ", length)
+	}
+	return strconv.Itoa(length)
+}
+
 // Names returns names as text, quoted and safe to print. It returns "none" if
 // there are none.
-func Names(names []string) string {
+func Names(names []string) string { return Cut(0).Names(names) }
+
+// Names is like the function Names, for names that may have been shortened.
+func (c Cut) Names(names []string) string {
 	const maxListed = 8 // This many names are enough to show a pattern.
 	if len(names) == 0 {
 		return "none"
@@ -50,32 +65,37 @@ func Names(names []string) string {
 
 	var quoted []string
 	for _, name := range names[:min(maxListed, len(names))] {
-		quoted = append(quoted, quote(name))
+		quoted = append(quoted, c.quote(name))
 	}
 
 	if len(names) > maxListed {
-		quoted = append(quoted, fmt.Sprintf("... (%d in all)", len(names)))
+		quoted = append(quoted, fmt.Sprintf("... (%s in all)", c.Size(len(names))))
 	}
 	return strings.Join(quoted, ", ")
 }
 
 // UserData returns user data as text: in hexadecimal digits, or "null" or
 // "empty".
-func UserData(data []byte) string {
+func UserData(data []byte) string { return Cut(0).UserData(data) }
+
+// UserData is like the function UserData, for data that may have been shortened.
+func (c Cut) UserData(data []byte) string {
 	switch {
 	case data == nil:
 		return "null"
 	case len(data) == 0:
 		return "empty"
 	case isLongRun(string(data)):
-		return fmt.Sprintf("% x … (%d bytes)", data[:shownOfRun], len(data))
+		return fmt.Sprintf("% x … (%s bytes)", data[:shownOfRun], c.Size(len(data)))
 	}
 	return text.TruncateMiddle(fmt.Sprintf("% x", data), maxWidth)
 }
 
-func quote(name string) string {
+func quote(name string) string { return Cut(0).quote(name) }
+
+func (c Cut) quote(name string) string {
 	if isLongRun(name) {
-		return fmt.Sprintf("%s (%d bytes)", text.Quote(name[:shownOfRun]+"…"), len(name))
+		return fmt.Sprintf("%s (%s bytes)", text.Quote(name[:shownOfRun]+"…"), c.Size(len(name)))
 	}
 	return text.TruncateMiddle(text.Quote(name), maxWidth)
 }
