@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -113,6 +114,28 @@ func TestBrowserSteps(t *testing.T) {
 		p.await(fmt.Sprintf(showsStep, steps+1))
 
 		gradertest.CheckNothingIsCutOff(t, p.ctx)
+	}
+}
+
+func TestBrowserCallerThrowsLast(t *testing.T) {
+	files := gradertest.ReadTree(t, "../languages/javascript/solution")
+	files["decode.js"] = strings.Replace(files["decode.js"], "n > metadata.length", "n >= metadata.length", 1)
+	p := openPage(t, files.Write(t, t.TempDir()), true)
+
+	gradertest.Do(t, p.ctx, chromedp.Click(chromedp.CSS(".listing > p a")))
+	var throwing []string
+	for step := 1; step <= p.number(`document.querySelectorAll(".visit").length`); step++ {
+		p.await(fmt.Sprintf(`document.activeElement.id == "visit-%d"`, step))
+		if p.number(`+document.activeElement.parentNode.textContent.startsWith("throws")`) == 1 {
+			const code = `document.activeElement.closest(".line").querySelector("code").textContent`
+			throwing = append(throwing, gradertest.Evaluate[string](t, p.ctx, code))
+		} else if throwing != nil {
+			t.Errorf("step %d comes after a throw", step)
+		}
+		gradertest.Do(t, p.ctx, chromedp.KeyEvent(kb.Enter))
+	}
+	if len(throwing) != 2 || !strings.Contains(throwing[0], "throw new") || !strings.Contains(throwing[1], "take(") {
+		t.Errorf("these lines throw: %q", throwing)
 	}
 }
 

@@ -22,7 +22,7 @@ func (p *Problem) DescribeEnd(folder string, usesStarter bool) {
 	if p.Trace == nil || len(p.Trace.Visits) == 0 || p.Hint != "" || !slices.Contains(unnamedIDs, p.ID) {
 		return
 	}
-	line := p.Trace.LastLine().In(folder)
+	line := p.Trace.LastLine.In(folder)
 
 	var words string
 	switch {

@@ -33,9 +33,10 @@ func TestDescribeEnd(t *testing.T) {
 		noMemory = faulty(group.Exited, group.OutOfMemory)
 		refusal  = group.Answer{Refusal: "too short"}
 
-		visits  = []trace.Visit{{File: "a.go", Line: 12}, {File: "a.go", Line: 9}}
-		stopped = Problem{Trace: &trace.Trace{Visits: visits, Stopped: true}}
-		ended   = Problem{Trace: &trace.Trace{Visits: visits}}
+		visits  = []trace.Visit{{File: "a.go", Line: 9}, {File: "a.go", Line: 12}}
+		line    = text.Place{File: "a.go", Line: 9}
+		stopped = Problem{Trace: &trace.Trace{Visits: visits, LastLine: line, Stopped: true}}
+		ended   = Problem{Trace: &trace.Trace{Visits: visits, LastLine: line}}
 	)
 
 	for name, test := range map[string]struct {

@@ -616,3 +616,48 @@ func TestJavaRewriterRunsNoneOfTheProgram(t *testing.T) {
 		t.Errorf("there is no listing: %s", trace.Failure)
 	}
 }
+
+func TestCallerThrowsAfterItsCalls(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.py", `def decode_subscription(b):
+    try:
+        n = down(1)
+    except ValueError:
+        n = zero()
+    return n, [], None
+def down(n):
+    if n == 0:
+        raise ValueError()
+    return down(n - 1)
+def zero():
+    return 0
+`, "1 7 8 7 8 9! 10! 3! 11 12 5 6")
+
+	checkSteps(t, "decode.js", `function decodeSubscription(b) {
+  function take(n) {
+    return b.subarray(0, n);
+  }
+  try {
+    const count = take(1).readInt32BE();
+  } catch {}
+  const rest = take(2);
+  return { version: 0, topics: [], userData: null };
+}
+module.exports = { decodeSubscription };
+`, "1 2 3 6! 2 3 8 9")
+
+	checkSteps(t, "Decode.java", `class Decode {
+    static Subscription decodeSubscription(byte[] b) {
+        try {
+            int n = at(b, 5);
+        } catch (RuntimeException e) {
+            int n = at(b, 0);
+        }
+        return new Subscription(0, java.util.List.of(), null);
+    }
+    static int at(byte[] b, int i) {
+        return b[i];
+    }
+}
+`, "2 10 11! 4! 10 11 6 8")
+}

@@ -300,3 +300,47 @@ func main() { » ran
 const answer = ` + "`" + `{"id":1,"version":0,"topics":[],"userData":null}` + "` »"
 	checkListing(t, traceOf(t, gradertest.Tree{"main.go": source}), source)
 }
+
+// checkSteps checks the order in which the lines of a decoder have run for the bytes 00 01. The decoder
+// recovers from an error, and answers with version 0. In want, a ! follows each line that was interrupted.
+func checkSteps(t *testing.T, file, source, want string) {
+	t.Helper()
+	trace := traceOf(t, gradertest.Tree{file: source})
+
+	var steps []string
+	for _, visit := range trace.Visits {
+		step := fmt.Sprint(visit.Line)
+		if interrupted.MatchString(visit.Values) {
+			step += "!"
+		}
+		steps = append(steps, step)
+	}
+	if got := strings.Join(steps, " "); got != want {
+		t.Errorf("%s\ngot  %s\nwant %s", trace.Failure, got, want)
+	}
+}
+
+var interrupted = regexp.MustCompile(`^(panics|raises|throws)`)
+
+func TestCallerPanicsAfterItsCalls(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.go", goHeader+`
+func DecodeSubscription(b []byte) (Subscription, error) {
+	try(b)
+	return Subscription{Version: int16(five() - 5)}, nil
+}
+func try(b []byte) {
+	defer rescue()
+	_ = at(b)
+}
+func rescue() {
+	recover()
+}
+func at(b []byte) byte {
+	return b[five()]
+}
+func five() int {
+	return 5
+}
+`, "5 9 10 16 19 20 17! 11! 13 14 6 19 20 7")
+}

@@ -41,6 +41,9 @@ type Trace struct {
 	Visits  []Visit `json:"steps"`   // Visits are in the order of execution.
 	Stopped bool    `json:"stopped"` // Stopped is true if the recording ended before the program did.
 
+	// LastLine is the line that was recorded last. If it throws, the visits of its callers come after it.
+	LastLine text.Place `json:"-"`
+
 	// Listing has the functions that ran for the case's last request, and the declarations that they
 	// mention. The files are in the order of their first use, and their lines are as written.
 	Listing []Line `json:"listing"`
@@ -51,12 +54,6 @@ type Trace struct {
 	// RanAtLoad is true if a function of the student's ran while the program was loading. Visits and
 	// Listing leave that out. It can be true beside a Failure.
 	RanAtLoad bool `json:"ranAtLoad,omitempty"`
-}
-
-// LastLine returns the line that was recorded last. The trace must have visits.
-func (t *Trace) LastLine() text.Place {
-	last := t.Visits[len(t.Visits)-1]
-	return text.Place{File: last.File, Line: last.Line}
 }
 
 // CanRun reports whether there is a recorder for a language.
@@ -170,7 +167,9 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 			r.markInterrupted("throws")
 		}
 		if r.stopped || endsAlike(answer, c.Got) {
-			t.Visits, t.Stopped, t.Listing = r.shortVisits(), r.stopped, r.listing()
+			t.Stopped, t.Listing, t.LastLine = r.stopped, r.listing(), r.lastLine()
+			r.unwind(r.visits)
+			t.Visits = r.shortVisits()
 			return t, nil
 		}
 	}

@@ -40,6 +40,12 @@ type Visit struct {
 
 	// isInitializer is true if the visit is that of an initializer which has begun, but not ended.
 	isInitializer bool
+
+	// isInterrupted is true if the statement is known never to have ended; see markInterrupted.
+	isInterrupted bool
+
+	// calledFrom is set in the first visit of a statement's calls, once that statement has ended.
+	calledFrom text.Place
 }
 
 // A recording holds the information parsed from the events of one run.
@@ -187,10 +193,18 @@ func (r *recording) add(request int, isLoading bool, kind string, at text.Place,
 func (r *recording) endInitializer(at text.Place) {
 	for i := len(r.visits) - 1; i >= 0; i-- {
 		if r.visits[i].isInitializer && r.visits[i].place == at {
-			r.visits = slices.Delete(r.visits, i, i+1)
+			r.remove(i)
 			return
 		}
 	}
+}
+
+// remove removes the open visit at an index. The next visit, if any, is the first of its calls.
+func (r *recording) remove(i int) {
+	if i+1 < len(r.visits) {
+		r.visits[i+1].calledFrom = r.visits[i].place
+	}
+	r.visits = slices.Delete(r.visits, i, i+1)
 }
 
 // afterCallbacks is the kind of visit recorded when a statement with a callback, such as a forEach,
@@ -248,7 +262,7 @@ func (r *recording) extend(extents map[text.Place]int, at text.Place, values []s
 func (r *recording) takeOpenVisit(kind string, at text.Place) (operands []string, found bool) {
 	for i, visit := range slices.Backward(r.visits) {
 		if visit.place == at && (visit.kind == recorder.Began || visit.isOpen() && kind == recorder.Entered) {
-			r.visits = slices.Delete(r.visits, i, i+1)
+			r.remove(i)
 			return visit.operands, true
 		}
 		if kind == recorder.Entered {
@@ -322,8 +336,63 @@ func (r *recording) markInterrupted(verb string) {
 	for i, v := range r.visits {
 		if v.kind == recorder.Began {
 			r.visits[i].Values = verb + earlier(strings.Join(v.values, " "))
+			r.visits[i].isInterrupted = true
 		}
 	}
+}
+
+// unwind moves each interrupted visit behind the visits of its calls.
+//
+// A statement that ends is listed after the functions that it calls; see takeOpenVisit. One that throws has
+// no event at its end, so its visit stands where it began. For n = take(4), a reader would learn that the line
+// throws, and only then step through take.
+func (r *recording) unwind(visits []Visit) {
+	for i := 0; i < len(visits); i++ {
+		if v := visits[i]; v.isInterrupted {
+			end := i + r.countCalled(v, visits[i+1:])
+			copy(visits[i:end], visits[i+1:])
+			visits[end] = v
+			r.unwind(visits[i:end])
+			i = end
+		}
+	}
+}
+
+// countCalled returns how many of the visits that follow an interrupted one belong to its calls. Those lie in
+// functions that have been entered since, unlike a catch block and its calls. They end with a return or a
+// throw, unlike a deferred function in Go.
+func (r *recording) countCalled(caller Visit, later []Visit) (count int) {
+	var entered []block
+	isInside := func(at text.Place) bool {
+		return slices.ContainsFunc(entered, func(b block) bool { return b.contains(at) })
+	}
+
+	for i, v := range later {
+		last, isFunction := r.functions[v.place]
+		switch {
+		case v.Request != caller.Request, v.calledFrom.IsKnown() && !isInside(v.calledFrom):
+			return count
+		case isInside(v.place):
+		case isFunction && v.kind == recorder.Entered:
+			entered = append(entered, block{first: v.place, last: last})
+		default:
+			return count
+		}
+
+		if v.isInterrupted || v.kind == recorder.Returns {
+			count = i + 1
+		}
+	}
+	return count
+}
+
+// lastLine returns the place of the last visit, or the zero Place if there is none.
+func (r *recording) lastLine() text.Place {
+	if len(r.visits) == 0 {
+		return text.Place{}
+	}
+	last := r.visits[len(r.visits)-1]
+	return text.Place{File: last.File, Line: last.Line}
 }
 
 // changed returns the values that a statement has changed. If none has changed, it returns the first
