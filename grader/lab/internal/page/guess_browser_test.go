@@ -31,7 +31,7 @@ func TestBrowserGuess(t *testing.T) {
 	// A guess is not measured against a wrong program.
 	b.click(".main")
 	b.guess("6", "3")
-	b.await("#verdicts", `^B joins: 6 stopped and 0 moved, but your program's assignment is not Kafka's`)
+	b.await("#verdicts", `^B joins: 6 stopped and 0 moved, but your program gave no assignment or a wrong one`)
 	b.await("#summary", "A has 6, B has none")
 	b.await("#mistakes", `(?s)is wrong. make grade SUBMISSION=mine .*"B"`)
 
@@ -51,6 +51,32 @@ func TestBrowserGuess(t *testing.T) {
 	b.click(".main")
 	b.guess("3", "3")
 	b.await("#verdicts", `^B joins: 6 stopped \(you said 3\) and 3 moved \(correct\)\. This assignor is eager`)
+}
+
+func TestBrowserGuessBeforeACrash(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, &buggyLeader{})
+	b.click(".main")
+	b.settle(1)
+
+	b.askWithGuess(".main", 2, "6", "3")
+	b.await("#verdicts", `^B joins: 6 stopped and 0 moved, but your program gave no assignment`)
+	b.await("#mistakes", `^Your program gave no assignment at \d`)
+}
+
+// The group has gone on without the paused member, so its end causes no rebalance.
+func TestBrowserGuessWithoutARebalance(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, fakeLeader{})
+	b.click(".main")
+	b.settle(1)
+	b.askWithGuess(".main", 2, "6", "3")
+	b.settle(2)
+	b.ask("[aria-label='Pause B']", 3)
+	b.settle(3)
+
+	b.askWithGuess("[aria-label='Kill B']", 4, "0", "0")
+	b.await("#verdicts p", `^B is killed: 0 stopped \(correct\) and 0 moved \(correct\)\.$`)
 }
 
 // slowLeader answers only after its channel is closed. Until then the group cannot settle.

@@ -10,7 +10,7 @@ const VERBS = { add: "joins", stop: "is stopped", kill: "is killed" };
 // NOT_JUDGED says for each flaw of an outcome why a guess cannot be compared with it.
 const NOT_JUDGED = {
   unsettled: "the group had not settled between this action and another",
-  wrong: "your program's assignment is not Kafka's",
+  wrong: "your program gave no assignment or a wrong one",
 };
 
 const title = ({ member, kind }) => `${member} ${VERBS[kind]}`;
@@ -78,7 +78,8 @@ export function questionForm({ action }) {
 
 // verdict compares a guess with the outcome. It does not judge the guess if another action, or a wrong
 // assignment from the student's program, may have changed the outcome. The set explained has what earlier
-// verdicts have said about their assignors, which verdict does not repeat.
+// verdicts have said about their assignors, which verdict does not repeat. If nothing has stopped, there may have
+// been no rebalance to explain.
 function verdict(run, guess, explained) {
   const { timeline, settings } = run;
   const outcome = finalOutcome(timeline, guess);
@@ -96,7 +97,7 @@ function verdict(run, guess, explained) {
   };
   const figures = `${judge("stopped")} and ${judge("moved")}.`;
   const why = whyStopped(settings.assignor);
-  if (explained.has(why)) return figures;
+  if (outcome.stopped === 0 || explained.has(why)) return figures;
 
   explained.add(why);
   return `${figures} ${why}`;

@@ -146,8 +146,11 @@ function mistakes({ now: { timeline }, program, gradeCommand }, time) {
     outlook = html`<strong>That answer is from an earlier version of your program.</strong> ${next}`;
   }
 
+  const headline = event.answer.noAssignment
+    ? `Your program gave no assignment at ${seconds(event.at)}.`
+    : `Your program's answer at ${seconds(event.at)} is wrong.`;
   return html`<div id="mistakes">
-    <p class="wrong">Your program's answer at ${seconds(event.at)} is wrong.
+    <p class="wrong">${headline}
       <code>${gradeCommand}</code> helps you to find out why.</p>
     <ul>${event.answer.problems.map((problem) => html`<li>${problem}</li>`)}</ul>
     <p>${outlook}</p>
