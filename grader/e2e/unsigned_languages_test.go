@@ -96,7 +96,7 @@ func TestSignedByteInJava(t *testing.T) {
 func TestSizeOfAShortenedAnswer(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ language, file, old, new, want string }{
-		{"go", "decode.go", ":= Subscription{", ":= Subscription{UserData: make([]byte, 5000), ", "(at least 269 bytes)"},
+		{"go", "decode.go", "Version: in", "UserData: make([]byte, 5000), Version: in", "(at least 269 bytes)"},
 		{"javascript", "decode.js", "? null", "? Buffer.alloc(5000)", "(at least 269 bytes)"},
 		{"javascript", "decode.js", "? null", "? Buffer.alloc(100)", "(100 bytes)"},
 		{"python", "decode.py", "None if", "bytes(500) if", "(500 bytes)"},

@@ -10,7 +10,8 @@ import (
 func TestImportAdvice(t *testing.T) {
 	const (
 		spelling = "Check how the import spells it."
-		unknown  = spelling + " Only the standard library and your own files can be imported, even if more is installed."
+		unknown  = spelling +
+			" Only the standard library and your own files can be imported, even if more is installed."
 	)
 
 	for _, c := range []struct{ module, file, importer, want string }{

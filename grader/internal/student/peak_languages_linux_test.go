@@ -37,7 +37,8 @@ func TestPeakCountsOnlyForAHugeLength(t *testing.T) {
 	}
 
 	got := send("\x7f\xff\xff\xff")
-	checkFault(t, got, group.Exited, "your program ran out of memory before it answered. The limit is 2048 MiB of memory.")
+	checkFault(t, got, group.Exited,
+		"your program ran out of memory before it answered. The limit is 2048 MiB of memory.")
 	if !got.ExceedsLimit() || !got.HasCause(group.OutOfMemory) {
 		t.Errorf("a huge false length: %+v", got.Fault)
 	}

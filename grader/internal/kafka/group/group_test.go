@@ -167,7 +167,8 @@ func TestDiff(t *testing.T) {
 			want: decoded(0, nil),
 			got:  Answer{Subscription: &Subscription{Topics: make([]string, 9), Cut: 9}},
 			lines: []string{
-				`the topics should be none, but your answer has "", "", "", "", "", "", "", "", ... (at least 9 in all)`},
+				`the topics should be none, but your answer has "", "", "", "", "", "", "", "", ` +
+					`... (at least 9 in all)`},
 		},
 		{
 			name: "an error is right",

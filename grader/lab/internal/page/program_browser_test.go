@@ -89,7 +89,8 @@ func TestBrowserStandInRepairsNothing(t *testing.T) {
 	b.await("#mistakes", `(?s)it crashed.*from an earlier version of your program\.\s*$`)
 
 	b.ask(".main", 3)
-	b.await("#stand-in, #mistakes", `(?s)^Your program gave no assignment at .*it crashed.*When you have saved a change`)
+	b.await("#stand-in, #mistakes",
+		`(?s)^Your program gave no assignment at .*it crashed.*When you have saved a change`)
 }
 
 // wrongLeader gives all partitions to the first member, until it is fixed.
