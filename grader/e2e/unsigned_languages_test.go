@@ -67,3 +67,47 @@ func TestAllocatingForNullUserData(t *testing.T) {
 		})
 	}
 }
+
+func TestSignedByteInJava(t *testing.T) {
+	t.Parallel()
+	const two, four = "in.get() << 8 | in.get()", "in.get() << 24 | in.get() << 16 | in.get() << 8 | in.get()"
+
+	for name, edit := range map[string]struct{ old, new string }{
+		"name":  {"take(in, in.getShort())", "take(in, " + two + ")"},
+		"count": {"count = in.getInt()", "count = " + four},
+		"data":  {"length = in.getInt()", "length = " + four},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			files := solutionIn(t, "java")
+			checkContains(t, files["Decode.java"], edit.old)
+			files["Decode.java"] = strings.Replace(files["Decode.java"], edit.old, edit.new, 1)
+
+			r := grade(t, files.Write(t, t.TempDir()))
+			if got := namedIn(r); len(r.Problems) != 1 || !slices.Equal(got, []string{"signed-byte"}) {
+				t.Errorf("named %q among %d problems", got, len(r.Problems))
+			}
+			checkCrowdedVerdictFits(t, *asStarter(r))
+		})
+	}
+}
+
+// The request has 13 bytes, and the main file keeps 256 more.
+func TestSizeOfAShortenedAnswer(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ language, file, old, new, want string }{
+		{"go", "decode.go", "Version: in", "UserData: make([]byte, 5000), Version: in", "(at least 269 bytes)"},
+		{"javascript", "decode.js", "? null", "? Buffer.alloc(5000)", "(at least 269 bytes)"},
+		{"javascript", "decode.js", "? null", "? Buffer.alloc(100)", "(100 bytes)"},
+		{"python", "decode.py", "None if", "bytes(500) if", "(500 bytes)"},
+	} {
+		t.Run(c.language+c.want, func(t *testing.T) {
+			t.Parallel()
+			files := solutionIn(t, c.language)
+			checkContains(t, files[c.file], c.old)
+			files[c.file] = strings.Replace(files[c.file], c.old, c.new, 1)
+
+			checkContains(t, grade(t, files.Write(t, t.TempDir())).Problems[0].Case.Got, c.want)
+		})
+	}
+}

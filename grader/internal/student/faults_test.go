@@ -58,11 +58,16 @@ func at(t *testing.T, code string) string {
 }
 
 func TestCrash(t *testing.T) {
+	killed := "killed"
+	if runtime.GOOS == "linux" {
+		killed = "killed, perhaps because memory ran out"
+	}
+
 	details := map[string]string{
 		"exit":              ended,
 		"half a line, exit": ended,
 		"own session, exit": "your program ended with exit status 1 before it answered",
-		"kills itself":      "your program was stopped by a signal (killed) before it answered",
+		"kills itself":      "your program was stopped by a signal (" + killed + ") before it answered",
 
 		"panic":         ended2 + "panic: boom at m1" + at(t, "boom at"),
 		"index":         ended2 + "panic: runtime error: index out of range [100] with length 1" + at(t, "*100]"),
@@ -192,7 +197,7 @@ func TestCheckStart(t *testing.T) {
 			limits.Start = short
 		}
 
-		err := withFaults(t, fault).CheckStart(t.Context(), limits)
+		err := withFaults(t, fault).checkStart(t.Context(), limits)
 		_, isBroken := errors.AsType[*Broken](err)
 		if !isBroken || !strings.HasPrefix(err.Error(), "your program does not start") ||
 			!strings.HasSuffix(err.Error(), ": "+want) {
@@ -202,7 +207,7 @@ func TestCheckStart(t *testing.T) {
 
 	// What a program does with a request is for the tests to judge.
 	for _, fault := range []string{"exit", "panic", "loop", "loud start"} {
-		if err := withFaults(t, fault).CheckStart(t.Context(), testLimits(patient)); err != nil {
+		if err := withFaults(t, fault).checkStart(t.Context(), testLimits(patient)); err != nil {
 			t.Errorf("%s: %v", fault, err)
 		}
 	}

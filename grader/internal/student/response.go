@@ -93,6 +93,9 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		return group.Answer{Fault: l.program.quoting(line, id, fault)}, true
 	}
 
+	if answer.Subscription != nil {
+		answer.Subscription.Cut = group.Cut(len(req.Metadata) + keptBeyondInput)
+	}
 	if answer.Refusal == "" {
 		return answer, true
 	}
@@ -108,7 +111,7 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 
 	// JavaScript answers with an error for a missing module. Its further lines list paths in the sandbox.
 	first, _, _ := strings.Cut(answer.Refusal, "\n")
-	if advice := l.program.importAdvice(first); advice != "" {
+	if advice := l.program.ImportAdvice(first, answer.Place); advice != "" {
 		answer.Refusal = first + ". " + advice
 	}
 	return answer, true

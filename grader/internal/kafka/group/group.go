@@ -42,6 +42,9 @@ type Subscription struct {
 	Version  int16
 	Topics   []string
 	UserData []byte // UserData is nil for null, which is not the same as empty.
+
+	// Cut is set in the answer of a student's program. It has no bearing on whether the answer is correct.
+	Cut Cut
 }
 
 // Assignment says which partitions each member owns. It maps a member id, and then a topic name, to
@@ -161,10 +164,10 @@ type Fault struct {
 	// Cause is empty if the cause is not known.
 	Cause Cause
 
-	// Limit states the limit which a crashed program has met, such as that on its memory or its imports. It may be "".
+	// Limit states the limit which a crashed program has met, such as that on its memory. It may be "".
 	Limit string
 
-	// OverLimit is true if the sandbox stopped the program for exceeding that limit.
+	// OverLimit is true if Muster stopped the program for exceeding that limit.
 	OverLimit bool
 
 	// IsBug is true for a crash that no machine can cause, such as an index out of range.
