@@ -113,7 +113,9 @@ spec:
               cpu: "2"
               memory: 2Gi
             limits:
-              memory: 10Gi # One upload can fill 2 GiB in each of four levels at once. Past the limit, the pod dies.
+              # An upload can fill 2 GiB in each level at once, and past this limit Kubernetes ends the grader too.
+              # So raise it if more than four levels count.
+              memory: 10Gi
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

@@ -70,7 +70,7 @@ $sums may be from another make dist."
 		case $3 in
 		"$version"-*) fail "$name.tar.gz has other starters: its tag is $tag, not $3." ;;
 		"") echo "The build needs --build-arg TAG=$tag" ;;
-		*) echo "The tag $3 is not of Muster $version, as these recipes are. Upgrade them: grader/docs/install.md" ;;
+		*) echo "The tag $3 is not of Muster $version, as these recipes are. Upgrade them, as the package's CHANGELOG.md says." ;;
 		esac >&2
 		exit 2
 	fi

@@ -27,7 +27,7 @@ type Appeal struct {
 	// Adjustments says how the last run has adjusted the score; see gradebook.Standing.Steps.
 	Adjustments []string
 
-	// InGradebook has the gradebook.History.DescribeCell of the student, or of each member of the team. It is nil
+	// InGradebook has the gradebook.Scale.DescribeCell of the student, or of each member of the team. It is nil
 	// without a gradebook.
 	InGradebook []string
 }
@@ -66,7 +66,7 @@ func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
 		}
 	}
 	for _, author := range authors {
-		if words := register.History.DescribeCell(author); words != "" {
+		if words := register.History.Scale.DescribeCell(author); words != "" {
 			a.InGradebook = append(a.InGradebook, words)
 		}
 	}

@@ -58,9 +58,8 @@ func (c *classGrader) offeringContainer(run runFunc) runFunc {
 func (c *classGrader) wayToContainer(std cli.Streams, loaded *course.Course, args []string) (string, error) {
 	folder := folderWithRecipe(loaded.Features)
 	if folder == "" {
-		upgrade := text.Invocation{Grader: std.Invocation.Grader, Folder: "../fresh"}.Command("init")
-		return "Grade in a container. This course lacks " + containerfile + ", so first upgrade it. After this " +
-			"command, ../fresh/grader/docs/install.md says what to copy:\n  " + upgrade, nil
+		return "Grade in a container. This course lacks " + containerfile + ", so first upgrade it, as the file " +
+			"CHANGELOG.md in Muster's package says.", nil
 	}
 
 	root, err := os.OpenRoot(folder)

@@ -180,7 +180,7 @@ func TestCourseWithoutTheRecipe(t *testing.T) {
 	if err := os.RemoveAll("grader"); err != nil {
 		t.Fatal(err)
 	}
-	if got := refuse(t, "class", "all work"); !strings.HasSuffix(got, " init ../fresh\n") {
+	if got := refuse(t, "class", "all work"); !strings.Contains(got, "CHANGELOG.md") {
 		t.Errorf("got %s", got)
 	}
 }

@@ -79,7 +79,7 @@ func (e entry) maximumOfValue(r result) (maximum float64, isKnown bool) {
 	switch {
 	case e.valueMaximum != 0:
 		return e.valueMaximum, true
-	case !r.IsCapped, e.Value == e.Score, plain(r.Maximum).isBelow(e.Value):
+	case !r.mayRescale(), e.Value == e.Score, plain(r.Maximum).isBelow(e.Value):
 		return e.Maximum, true
 	case e.Value == e.Score.times(r.Maximum/e.Maximum, e.Value), plain(e.Maximum).isBelow(e.Value):
 		return r.Maximum, true

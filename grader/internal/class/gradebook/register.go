@@ -219,13 +219,15 @@ func (r *Register) Students(typed string) (students []Student, err error) {
 
 // lastUploadOf returns the name of the last upload that was matched to a student, or "".
 func (r *Register) lastUploadOf(s *Student) string {
-	name := s.Upload
-	for _, earlier := range r.History.Known {
-		if s.Upload == "" && earlier.Upload != "" && earlier.isSamePerson(s) {
-			name = earlier.Upload
+	if s.Upload != "" {
+		return s.Upload
+	}
+	for _, earlier := range slices.Backward(r.History.Known) {
+		if earlier.Upload != "" && earlier.isSamePerson(s) {
+			return earlier.Upload
 		}
 	}
-	return name
+	return ""
 }
 
 // HasTeams reports whether an upload is known to be the work of several students.

@@ -154,7 +154,7 @@ func (h History) isRescaled(factor float64, cells map[string]shownCell) bool {
 		own += c.vote(row.given(row.Entries), factor)
 		all += c.vote(row.Entries, factor)
 	}
-	return own > 0 || own == 0 && h.Scale.IsCapped && all > 0
+	return own > 0 || own == 0 && h.Scale.mayRescale() && all > 0
 }
 
 // vote returns 1 if the cell shows one of the entries multiplied by a factor, and -1 if it shows one as it is. It

@@ -152,40 +152,45 @@ func TestScoreUnderASetInOtherTerms(t *testing.T) {
 		m.step()
 	}
 
-	for want, play := range map[string]func(m *term){
-		"16": func(m *term) { // The course has grown before the set.
+	for name, test := range map[string]struct {
+		want string
+		play func(m *term)
+	}{
+		"the course has grown before the set": {"16", func(m *term) {
 			m.worth = 125
 			m.step()
 			set(m, 18)
 			m.setMaximum(change{maximum: 25, worth: 125})
-		},
-		"64": func(m *term) { // The first of two changes is not imported.
+		}},
+		"the first of two changes is not imported": {"64", func(m *term) {
 			set(m, 18)
 			m.setMaximum(change{maximum: 25, worth: 125})
 			m.run(Permissions{})
 			m.setMaximum(change{maximum: 100, worth: 125})
-		},
-		"80": func(m *term) { // The set has the same score.
+		}},
+		"the set has the same score": {"80", func(m *term) {
 			set(m, 16)
 			m.setMaximum(change{maximum: 100, worth: 100})
-		},
-		"32": func(m *term) { // The set has the score that the tutor's becomes.
+		}},
+		"the set has the score that the tutor's becomes": {"32", func(m *term) {
 			m.add(termRow{id: 1, verb: "set", amount: 20})
 			m.add(termRow{id: 1, verb: "add", amount: 12})
 			m.step()
 			m.setMaximum(change{maximum: 40, worth: 100})
-		},
+		}},
 	} {
-		m := writtenTerm(t, canvasSite)
-		m.enter(1, "16")
-		m.step()
-		play(m)
-		m.expectQuestion("")
-		m.step()
+		t.Run(name, func(t *testing.T) {
+			m := writtenTerm(t, canvasSite)
+			m.enter(1, "16")
+			m.step()
+			test.play(m)
+			m.expectQuestion("")
+			m.step()
 
-		m.rows = nil
-		m.step()
-		m.expect(want)
+			m.rows = nil
+			m.step()
+			m.expect(test.want)
+		})
 	}
 }
 

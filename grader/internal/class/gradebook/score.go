@@ -71,6 +71,10 @@ type Scale struct {
 	IsCapped bool `json:"capped"`
 }
 
+// mayRescale reports whether the platform can convert all scores to a new maximum. Only Moodle can, and only its
+// scale is capped.
+func (s Scale) mayRescale() bool { return s.IsCapped }
+
 // earned returns the score of a program, which is empty if it was not graded.
 func (s Scale) earned(g Grade) value {
 	if g.Of == 0 {
@@ -89,6 +93,21 @@ func (s Scale) format(v value) string {
 
 func (s Scale) inPoints(v value) string {
 	return fmt.Sprintf("%s of %s points", s.format(v), s.format(plain(s.Maximum)))
+}
+
+// DescribeCell says what the gradebook has for a student after the last run's import, as in "Ann Lee (7) has 15 of
+// 20 points". It returns "" if that run has not seen the student's row. The result is safe to print.
+func (s Scale) DescribeCell(student *Student) string {
+	switch score := valueOf(student.Cell); {
+	case student.Key == "" || student.HasLeft:
+		return ""
+	case score == empty:
+		return student.shownName() + " has no score"
+	case !score.isNumber():
+		return fmt.Sprintf("%s has %q", student.shownName(), score)
+	default:
+		return student.shownName() + " has " + s.inPoints(score)
+	}
 }
 
 // A result is what one student's program earns, with the student's adjustments.

@@ -136,21 +136,6 @@ func (p *Plan) isExplained(s *Student) bool {
 	return d.isDue() && (!d.hasEarlierBase || s.adjustments != nil)
 }
 
-// DescribeCell says what the gradebook has for a student after the last run's import, as in "Ann Lee (7) has 15 of
-// 20 points". It returns "" if that run has not seen the student's row. The result is safe to print.
-func (h History) DescribeCell(s *Student) string {
-	switch score := valueOf(s.Cell); {
-	case s.Key == "" || s.HasLeft:
-		return ""
-	case score == empty:
-		return s.shownName() + " has no score"
-	case !score.isNumber():
-		return fmt.Sprintf("%s has %q", s.shownName(), score)
-	default:
-		return s.shownName() + " has " + h.Scale.inPoints(score)
-	}
-}
-
 // stepsOf returns a sentence for what a student's program earns, for each adjustment, and for the result.
 // It returns nil if there is no adjustment.
 func (p *Plan) stepsOf(s *Student) []string {
