@@ -140,9 +140,9 @@ func (p *Program) goError(output string) error {
 		}
 	}
 
-	output = missingImport.ReplaceAllString(output,
-		"$1$2 is not found. Check how the import spells it. "+
-			"Only Go's standard library and folders inside your own can be imported")
+	output = missingImport.ReplaceAllStringFunc(output, func(message string) string {
+		return p.aboutGoImport(missingImport.ReplaceAllString(message, "$1$2"))
+	})
 	output = missingEmbed.ReplaceAllString(output, "$1 cannot be embedded: your program can only use its .go files")
 	output = goPosition.ReplaceAllStringFunc(output, func(position string) string {
 		m := goPosition.FindStringSubmatch(position)
@@ -153,6 +153,17 @@ func (p *Program) goError(output string) error {
 		return indent + text.EscapeLine(p.path(name)) + line
 	})
 	return p.compileError(output)
+}
+
+// aboutGoImport says what to do about an import that the go command does not find.
+func (p *Program) aboutGoImport(imported string) string {
+	for name := range p.Files {
+		if path.Dir(name) == imported && path.Ext(name) == ".go" {
+			return fmt.Sprintf("%s is a folder of yours. To import it, write %q", imported, p.module+"/"+imported)
+		}
+	}
+	return imported + " is not found. Check how the import spells it. " +
+		"Only Go's standard library and folders inside your own can be imported"
 }
 
 // importsC reports whether the named file is in the main package and uses cgo. With cgo disabled,

@@ -20,6 +20,8 @@ var (
 	pythonModule = regexp.MustCompile(`^(?:[\pL_][\pL\d_]*/)*[\pL_][\pL\d_]*\.py$`)
 )
 
+const checkThePath = "Check the path in the import."
+
 // ImportAdvice returns advice if a runtime's message says that it cannot find a module, or else "". The
 // module is a path, such as "./Helper.js", or a dotted name, such as "utils.helper". importer is the line
 // of the import, if that is known.
@@ -36,22 +38,27 @@ func (p *Program) ImportAdvice(message string, importer text.Place) string {
 		return why
 	}
 
-	wanted = moduleExtension.ReplaceAllString(wanted, "")
-	if p.Language == submission.Python {
-		wanted = wanted[strings.LastIndexByte(wanted, '.')+1:]
-	}
-	isSame := func(name string) bool { return name == wanted }
-	isSimilar := func(name string) bool {
-		distance := levenshtein.ComputeDistance(strings.ToLower(wanted), strings.ToLower(name))
-		return distance <= (len(name)+1)/typoEvery
-	}
-
-	if file := p.findModule(isSame); file != "" {
+	if file := p.fileMeantBy(module); file != "" && file != importer.File {
 		return "You have a file " + text.EscapeLine(p.path(file)) + ". " + p.howToImport(file, importer)
 	}
-	if file := p.findModule(isSimilar); file != "" {
-		return "You have a file " + text.EscapeLine(p.path(file)) + ". Check how the import spells it."
+
+	parts := strings.Split(moduleExtension.ReplaceAllString(wanted, ""), ".")
+	isSimilar := func(name string) bool {
+		return slices.ContainsFunc(parts, func(part string) bool {
+			distance := levenshtein.ComputeDistance(strings.ToLower(part), strings.ToLower(name))
+			return distance <= (len(name)+1)/typoEvery
+		})
 	}
+	for _, file := range p.Files.Names() {
+		names := strings.Split(strings.TrimSuffix(file, path.Ext(file)), "/")
+		switch {
+		case slices.Contains(names, parts[len(parts)-1]):
+			return "You have a file " + text.EscapeLine(p.path(file)) + ". " + checkThePath
+		case slices.ContainsFunc(names, isSimilar):
+			return "You have a file " + text.EscapeLine(p.path(file)) + ". Check how the import spells it."
+		}
+	}
+
 	if strings.HasPrefix(module, ".") || filepath.IsAbs(module) {
 		return "Your folder has no such file."
 	}
@@ -59,11 +66,18 @@ func (p *Program) ImportAdvice(message string, importer text.Place) string {
 		"Only the standard library and your own files can be imported, even if more is installed."
 }
 
-// findModule returns the first of p.Files whose name, or that of one of its folders, is wanted. It ignores
-// extensions, and returns "" if there is no such file.
-func (p *Program) findModule(isWanted func(name string) bool) string {
+// fileMeantBy returns the first of p.Files that has the name of a module, in whatever folder, or "". A path
+// into a package, such as "lodash/assign", means a file only if that lies in such a folder.
+func (p *Program) fileMeantBy(module string) string {
+	name := moduleExtension.ReplaceAllString(filepath.ToSlash(module), "")
+	if p.Language == submission.Python {
+		name = name[strings.LastIndexByte(name, '.')+1:]
+	} else if strings.HasPrefix(module, ".") || filepath.IsAbs(module) {
+		name = path.Base(name)
+	}
+
 	for _, file := range p.Files.Names() {
-		if slices.ContainsFunc(strings.Split(strings.TrimSuffix(file, path.Ext(file)), "/"), isWanted) {
+		if strings.HasSuffix("/"+strings.TrimSuffix(file, path.Ext(file)), "/"+name) {
 			return file
 		}
 	}
@@ -79,7 +93,7 @@ func (p *Program) howToImport(file string, importer text.Place) string {
 
 	relative, err := filepath.Rel(path.Dir(importer.File), file)
 	if p.Language != submission.JavaScript || !importer.IsKnown() || err != nil {
-		return "Check the path in the import."
+		return checkThePath
 	}
 	if relative = filepath.ToSlash(relative); !strings.HasPrefix(relative, "../") {
 		relative = "./" + relative

@@ -21,7 +21,9 @@ func TestImportAdvice(t *testing.T) {
 		{"./helpers", "lib/helpers.js", "decode.js", `To import it, write "./lib/helpers.js".`},
 		{"./lib/helpers", "lib/helpers.js", "lib/a.js", `To import it, write "./helpers.js".`},
 		{"./helpers", "helpers.js", "lib/a.js", `To import it, write "../helpers.js".`},
-		{"lib", "lib/index.js", "decode.js", `To import it, write "./lib/index.js".`},
+		{"./lib", "lib/bytes.js", "decode.js", "Check the path in the import."},
+		{"lodash/assign", "assign.js", "decode.js", "Check the path in the import."},
+		{"./helpers.readInt", "helpers.js", "decode.js", spelling},
 		{"./helpers", "lib/helpers.js", "", "Check the path in the import."},
 		{"./Helpers", "helpers.js", "decode.js", spelling},
 		{"./helper", "helpers.js", "decode.js", spelling},
@@ -37,7 +39,10 @@ func TestImportAdvice(t *testing.T) {
 		{"helpers", "my lib/helpers.py", "You have a file my lib/helpers.py. Check the path in the import."},
 		{"lib.helper", "lib/helpers.py", "You have a file lib/helpers.py. " + spelling},
 		{"libs", "lib/helpers.py", "You have a file lib/helpers.py. " + spelling},
-		{"lib.tools", "lib/helpers.py", unknown},
+		{"lib.tools", "lib/helpers.py", "You have a file lib/helpers.py. " + spelling},
+		{"helpers.read_int", "helpers.py", "You have a file helpers.py. " + spelling},
+		{"lib", "src/lib/bits.py", "You have a file src/lib/bits.py. Check the path in the import."},
+		{"lib.decode", "decode.py", "You have a file decode.py. Check the path in the import."},
 		{"structs", "helpers.py", unknown},
 	} {
 		checkImportAdvice(t, submission.Python, "No module named '"+c.module+"'", c.file, "decode.py", c.want)

@@ -50,6 +50,12 @@ func TestNotAllowed(t *testing.T) {
 			output: "$/main.go:3:8: submission/sub" + cannotImport,
 		},
 		{
+			name:   "a folder without its module",
+			files:  with(program(`import _ "sub"`), "sub/a.go", "package sub\n"),
+			reason: noCompile,
+			output: `$/main.go:3:8: sub is a folder of yours. To import it, write "submission/sub"`,
+		},
+		{
 			name:   "a folder of a module that is not there",
 			files:  with(program(`import _ "example.org/me/sub"`), "go.mod", "module example.org/me\n"),
 			reason: noCompile,

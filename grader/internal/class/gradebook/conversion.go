@@ -49,21 +49,28 @@ func (r *Register) UnconvertedScores() (scores []Remark, was float64) {
 }
 
 // conversion returns what a new maximum alone makes of the value of e, so that a change to next can be compared with
-// it. That is next itself if it has the same share of the maximum, or differs only by rounding. So it is if the scale
-// of the value is not known.
+// it. That is next itself if it has the same share of the maximum, or differs only by rounding.
+//
+// If the scale of the value is not known, next counts as a conversion unless it is higher or lower on both scales.
 func (e entry) conversion(r result, next value) value {
 	score, isNumber := e.Value.number()
 	if !isNumber || e.Maximum == 0 || e.Maximum == r.Maximum {
 		return e.Value
 	}
+
+	// The program's score is rounded, and so is the result of each adjustment.
+	factor := r.Maximum / e.Maximum
+	tolerance := float64(1+len(r.adjustments)) * roundingAt(factor)
+	wanted, _ := next.number()
+
 	maximum, isKnown := e.maximumOfValue(r)
 	if !isKnown {
+		if wanted < min(score, score*factor)-tolerance || wanted > max(score, score*factor)+tolerance {
+			return e.Value
+		}
 		return next
 	}
 
-	// The program's score is rounded, and so is the result of each adjustment.
-	tolerance := float64(1+len(r.adjustments)) * roundingAt(r.Maximum/e.Maximum)
-	wanted, _ := next.number()
 	share := score / maximum
 	kept := share * e.Maximum * e.factorTo(r)
 	if math.Abs(wanted-share*r.Maximum) < tolerance || math.Abs(wanted-kept) < tolerance {
@@ -73,8 +80,8 @@ func (e entry) conversion(r result, next value) value {
 }
 
 // maximumOfValue returns the maximum for which the value of e stands: that of its base, or that of the result if
-// the platform has rescaled it. The run that finds the new maximum knows which. A later one, before the import, goes
-// by two facts: only Moodle rescales, and it takes no score above its maximum.
+// the platform has rescaled it. The run that finds the new maximum knows which. A later one goes by two facts: only
+// Moodle rescales, and it takes no score above its maximum.
 func (e entry) maximumOfValue(r result) (maximum float64, isKnown bool) {
 	switch {
 	case e.valueMaximum != 0:
