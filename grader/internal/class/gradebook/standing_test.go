@@ -97,7 +97,8 @@ func TestWhoHasLeftReadsNoScore(t *testing.T) {
 	m.site.setMaximum(100, false)
 
 	plan := m.step()
-	for id, want := range map[int]string{1: "", 2: "", 3: "Your instructor has withheld your score. Reason: row 0.", 4: ""} {
+	const withheld = "Your instructor has withheld your score. Reason: row 0."
+	for id, want := range map[int]string{1: "", 2: "", 3: withheld, 4: ""} {
 		if got := pageOf(plan, id); got != want {
 			t.Errorf("s%d reads %q, want %q", id, got, want)
 		}
