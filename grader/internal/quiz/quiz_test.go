@@ -136,6 +136,14 @@ func TestCasesFollowFromSeedAndStudent(t *testing.T) {
 }
 
 // A course that asks little has so few cases that chance alone would repeat one.
+// A sheet that is printed must find its key after an upgrade, unless the questions have changed. This is the code
+// that Muster 7.1.0 prints.
+func TestSheetKeepsItsCode(t *testing.T) {
+	if got := newQuiz(everything, 7, "", 1).Sheets[0].Code; got != "9B3-CA1" {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestLaterSittingHasOtherCases(t *testing.T) {
 	for _, syllabus := range []Syllabus{everything, {Ops: []group.Op{group.Assign}}} {
 		first, later := newQuiz(syllabus, 7, "", 500), newQuiz(syllabus, 7, "Ann", 500)

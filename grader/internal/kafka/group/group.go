@@ -44,7 +44,7 @@ type Subscription struct {
 	UserData []byte // UserData is nil for null, which is not the same as empty.
 
 	// Cut is set in the answer of a student's program. It has no bearing on whether the answer is correct.
-	Cut Cut
+	Cut Cut `json:"-"`
 }
 
 // Assignment says which partitions each member owns. It maps a member id, and then a topic name, to
