@@ -135,7 +135,6 @@ func TestCasesFollowFromSeedAndStudent(t *testing.T) {
 	}
 }
 
-// A course that asks little has so few cases that chance alone would repeat one.
 // A sheet that is printed must find its key after an upgrade, unless the questions have changed. This is the code
 // that Muster 7.1.0 prints.
 func TestSheetKeepsItsCode(t *testing.T) {
@@ -144,6 +143,7 @@ func TestSheetKeepsItsCode(t *testing.T) {
 	}
 }
 
+// A course that asks little has so few cases that chance alone would repeat one.
 func TestLaterSittingHasOtherCases(t *testing.T) {
 	for _, syllabus := range []Syllabus{everything, {Ops: []group.Op{group.Assign}}} {
 		first, later := newQuiz(syllabus, 7, "", 500), newQuiz(syllabus, 7, "Ann", 500)
