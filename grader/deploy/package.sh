@@ -41,7 +41,8 @@ and download the package again."
 
 # tag_of NAME: prints the tag of a package, from its lines "Muster 1.2.3" and "starters 0a1b".
 tag_of() {
-	gzip -t "$packages/$1.tar.gz" && tar -xzOf "$packages/$1.tar.gz" "$1/VERSION.txt" | cut -d ' ' -f 2 | paste -s -d - - | grep . ||
+	gzip -t "$packages/$1.tar.gz" || fail "$1.tar.gz is damaged."
+	tar -xzOf "$packages/$1.tar.gz" "$1/VERSION.txt" | cut -d ' ' -f 2 | paste -s -d - - | grep . ||
 		fail "$1.tar.gz is damaged."
 }
 
