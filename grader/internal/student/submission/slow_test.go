@@ -3,6 +3,8 @@
 package submission
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -91,6 +93,22 @@ func TestPlumbingMarkBeginsAParagraph(t *testing.T) {
 	for _, name := range []string{"Main.java", "Json.java"} {
 		if !strings.Contains(string(Java.Starter()[name]), "\n * <p>"+plumbingMark) {
 			t.Errorf("no paragraph of %s begins with %q", name, plumbingMark)
+		}
+	}
+}
+
+// Students keep their main file through an update, and any difference from the grader's copy counts as their
+// edit. Their code may also rely on what that file imports: Python's traceback brings collections.abc along. So
+// a change to these files can change scores, and needs a step in the changelog.
+func TestMainFilesAreTheReleasedOnes(t *testing.T) {
+	for language, want := range map[Language]string{
+		Go:         "228df0da2ef08b93",
+		Python:     "33f3eced6e47990d",
+		JavaScript: "62fda8e47ac3d79c",
+		Java:       "5bc903e357bdaf9e",
+	} {
+		if got := fmt.Sprintf("%.8x", sha256.Sum256(language.Starter()[language.MainFile()])); got != want {
+			t.Errorf("%s has the checksum %s, want %s", language.MainFile(), got, want)
 		}
 	}
 }
