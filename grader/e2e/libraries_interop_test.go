@@ -21,8 +21,10 @@ func TestLibraries(t *testing.T) {
 		without  string   // a strategy that is left out
 		done     []string // those of the sticky levels that are correct
 		mistakes []string // in the first level that is not
+		symptom  string   // a part of the advice, if the problem there has no name
 	}{
-		{library: "sarama", done: sticky, mistakes: []string{"partitions-as-text"}},
+		// Its round-robin refuses a group in which nobody subscribes to a topic.
+		{library: "sarama", done: sticky, symptom: "you return an error for a valid group"},
 		{library: "sarama", without: "roundrobin", done: sticky},
 		{library: "kafka-go", mistakes: []string{"duplicate-subscription-counted", "turn-starts-over"}},
 
@@ -33,8 +35,9 @@ func TestLibraries(t *testing.T) {
 	} {
 		t.Run(test.library+"/"+test.without, func(t *testing.T) {
 			r := grade(t, withLibrary(t, test.library, test.without))
-			isAccused := test.mistakes == nil && len(r.Problems) > 0
-			if r.Verdict != report.Pass || !slices.Equal(namedIn(r), test.mistakes) || isAccused {
+			isAccused := test.mistakes == nil && test.symptom == "" && len(r.Problems) > 0
+			isExplained := slices.Equal(namedIn(r), test.mistakes) && strings.Contains(r.Next, test.symptom)
+			if r.Verdict != report.Pass || !isExplained || isAccused {
 				t.Errorf("verdict %s, named %v: %s", r.Verdict, namedIn(r), r.Next)
 			}
 
