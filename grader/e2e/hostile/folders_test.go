@@ -40,7 +40,7 @@ func outsideFolders() []hostileFolder {
 			name:   "link to a folder",
 			files:  map[string]string{"main.go": importing("submission/sub"), "sub": "SYMLINK:$DIR/secret"},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name: "link in a folder",
@@ -49,7 +49,7 @@ func outsideFolders() []hostileFolder {
 				"sub/s.go": "SYMLINK:$DIR/secret/secret.go",
 			},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name:   "link to a link",
@@ -97,7 +97,7 @@ func outsideFolders() []hostileFolder {
 					"replace example.com/secret => $DIR/secret\n",
 			},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name: "module named like the grader",
@@ -106,7 +106,7 @@ func outsideFolders() []hostileFolder {
 				"go.mod":  "module muster/grader/internal/student\n",
 			},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name: "module named as the grader",
@@ -115,7 +115,7 @@ func outsideFolders() []hostileFolder {
 				"go.mod":  "module muster\n",
 			},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name: "work file",
@@ -125,7 +125,7 @@ func outsideFolders() []hostileFolder {
 				"go.mod":  "module m\n",
 			},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name: "vendor",
@@ -136,7 +136,7 @@ func outsideFolders() []hostileFolder {
 				"go.mod":                    "module m\n\nrequire example.com/x v1.0.0\n",
 			},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name: "module from the cache",
@@ -145,7 +145,7 @@ func outsideFolders() []hostileFolder {
 				"go.mod":  "module m\n\nrequire golang.org/x/sys v0.50.0\n",
 			},
 			reason: noCompile,
-			output: "only Go's standard library",
+			output: "Only Go's standard library",
 		},
 		{
 			name:   "relative import",
