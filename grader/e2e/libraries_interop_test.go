@@ -78,7 +78,7 @@ func withKafkaPython(t *testing.T, without string) string {
 	}
 	dir := t.TempDir()
 	runIn(t, dir, "python3", "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile",
-		"--target", "lib", "kafka-python==3.0.12")
+		"--target", "lib", "kafka-python==3.0.13")
 
 	lesson := gradertest.ReadFile(t, "testdata/submissions/python-right/leader.py")
 	program := strings.TrimSuffix(lesson, "main()\n") + gradertest.ReadFile(t, "testdata/libraries/kafka-python.py")
