@@ -76,9 +76,10 @@ func withKafkaPython(t *testing.T, without string) string {
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("kafka-python needs Python")
 	}
+	versions := filepath.Join(gradertest.Root(), "grader/lab/internal/live/testdata/interop/python/requirements.txt")
 	dir := t.TempDir()
 	runIn(t, dir, "python3", "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile",
-		"--target", "lib", "kafka-python==3.0.13")
+		"--target", "lib", "--constraint", versions, "kafka-python")
 
 	lesson := gradertest.ReadFile(t, "testdata/submissions/python-right/leader.py")
 	program := strings.TrimSuffix(lesson, "main()\n") + gradertest.ReadFile(t, "testdata/libraries/kafka-python.py")
