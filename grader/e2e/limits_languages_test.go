@@ -58,6 +58,8 @@ func TestReportNamesTheLimit(t *testing.T) {
 			if strings.Count(screen, "The limit is "+c.limit) != 1 {
 				t.Errorf("the screen does not state the limit of %s once:\n%s", c.limit, screen)
 			}
+			disclosed := strings.Join(strings.Fields(screenOf(t, r.Disclosed(report.Mistakes))), " ")
+			checkContains(t, disclosed, "The limit is "+c.limit)
 			checkContains(t, gradertest.ReadFile(t, "../../starter/contract.md"), c.limit)
 		})
 	}

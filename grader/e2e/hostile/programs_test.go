@@ -130,7 +130,7 @@ func (p hostileProgram) check(got, correct []group.Answer, notes string) []strin
 	var trouble []string
 	for i, answer := range got {
 		if answer.Fault != nil {
-			notes += "\n" + answer.Fault.Detail
+			notes += "\n" + answer.Fault.Message()
 		}
 
 		isCorrect := group.Same(answer, correct[i])

@@ -353,13 +353,13 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 			p.describeSymptom(c.Request, says)
 		}
 	}
+	if fault := c.Got.Fault; fault != nil {
+		p.Hint, p.Limit = cmp.Or(p.Hint, fault.Advice), fault.Limit
+	}
 	if c.Got.Fault != nil && d.Misreading == nil {
 		p.describeFault(c.Got.Fault)
 	}
 	built := d.part.target.Built
-	if built != nil && c.Got.HasFault(group.Exited) {
-		p.Hint = cmp.Or(p.Hint, built.ImportAdvice(c.Got.Fault.Quote, c.Got.Place))
-	}
 	if built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {
 		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 	}
@@ -414,15 +414,12 @@ func (p *Problem) describeSymptom(req group.Request, says string) {
 }
 
 // describeFault replaces the problem's title with a more specific one if the program exited too early
-// or its answer was too long. It also states any limit that the program has met.
+// or its answer was too long.
 func (p *Problem) describeFault(fault *group.Fault) {
 	if p.ID == mistake.OldValues { // The cause is known, and the fault is only its effect.
 		return
 	}
 
-	if fault.Quote != "" { // Otherwise the failing case has the whole Detail, with the limit.
-		p.What = cmp.Or(p.What, fault.Limit)
-	}
 	switch fault.Cause {
 	case group.Finished:
 		p.Title = "Your program ends too early"

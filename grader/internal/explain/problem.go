@@ -33,6 +33,9 @@ type Problem struct {
 	// Hint says what to change. It may be empty.
 	Hint string `json:"hint"`
 
+	// Limit states the limit that has stopped the program on Case, such as that on its memory, or is "".
+	Limit string `json:"limit,omitempty"`
+
 	// Lesson is a link for further reading: a file and usually the anchor of a heading.
 	Lesson string `json:"lesson"`
 

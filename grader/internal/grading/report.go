@@ -153,6 +153,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	r.Build.Output = broken.Output
 	r.Build.Errors = broken.Errors
 	r.Build.Own = broken.Own
+	r.Build.Limit = broken.Limit
 	r.Machine = broken.Machine
 	return r, nil
 }

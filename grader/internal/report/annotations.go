@@ -91,6 +91,7 @@ func annotateProblem(p explain.Problem, folder string) annotation {
 		a.place = p.Case.Place.In(folder)
 		add("", text.Capitalize(p.Case.Got))
 	}
+	add("", p.Limit)
 	add("", p.What)
 	add("Hint: ", p.Hint)
 	if p.Case != nil {

@@ -82,6 +82,9 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	case r.Build.Own && r.Verdict == NotGraded: // Next says why, and quotes no output.
 	case r.Build.Own:
 		out.Next = "Your program does not build or does not start."
+		if d == Mistakes {
+			out.Build.Output = r.Build.Limit
+		}
 	default:
 		out.Build = r.Build
 	}
@@ -113,6 +116,7 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 			Title:  p.Title,
 			What:   p.What,
 			Hint:   p.Hint,
+			Limit:  p.Limit,
 			Lesson: p.Lesson,
 
 			Symptom:  p.Symptom,

@@ -79,8 +79,8 @@ func TestDisclosure(t *testing.T) {
 	const (
 		always = "Submission Folder Source Course Home.Muster Home.Course Home.Runtime Tests.Kind "
 		names  = "Tests.Name Tests.Place.File Tests.Place.Line Tests.Tags Problems.Level Problems.Rule Problems.ID " +
-			"Problems.Task Problems.Title Problems.What Problems.Hint Problems.Lesson "
-		build = "Build.Output Build.Errors.Message Build.Errors.Place.File Build.Errors.Place.Line"
+			"Problems.Task Problems.Title Problems.What Problems.Hint Problems.Limit Problems.Lesson "
+		build = "Build.Output Build.Limit Build.Errors.Message Build.Errors.Place.File Build.Errors.Place.Line"
 	)
 
 	for _, c := range []struct {
@@ -92,7 +92,7 @@ func TestDisclosure(t *testing.T) {
 	}{
 		{level: Mistakes, verdict: Pass, built: true, want: names + "Next"},
 		{level: Mistakes, verdict: Fail, built: true, want: names + "Next"},
-		{level: Mistakes, verdict: Broken, built: true, own: true, want: names},
+		{level: Mistakes, verdict: Broken, built: true, own: true, want: names + "Build.Limit"},
 		{level: Mistakes, verdict: Broken, want: names + "Next " + build},
 		{level: Counts, verdict: Pass, built: true},
 		{level: Counts, verdict: Fail, built: true},

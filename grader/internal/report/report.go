@@ -202,6 +202,9 @@ type Build struct {
 	// Own is true if the submission's own build script or program printed Output.
 	Own bool `json:"own"`
 
+	// Limit is the sentence of Output that states a limit which the program has met at its start, or "".
+	Limit string `json:"limit,omitempty"`
+
 	// Errors has those parts of Output that are about a line of the submission.
 	Errors []student.BuildError `json:"errors,omitempty"`
 }

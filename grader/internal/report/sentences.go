@@ -222,17 +222,18 @@ func (r *Report) RedefinitionsInWords() []string {
 // isFirstScreen reports whether the student has written no code yet.
 func (r *Report) isFirstScreen() bool { return r.needsOnlyMoreCode() && r.Passed == 0 }
 
-// whereabouts returns a sentence that tells the student where to look when a problem's case is not
-// shown. It points to the line of a crash, or to the failed rule if the problem is only a symptom
-// (see isUnnamed). It returns "" if the title says enough.
+// whereabouts returns sentences that tell the student where to look when a problem's case is not
+// shown. They state any limit, and point to the line of a crash, or to the failed rule if the problem is
+// only a symptom (see isUnnamed). It returns "" if the title says enough.
 func whereabouts(p explain.Problem, folder string) string {
+	var see string
 	switch {
 	case p.CrashedAt().IsKnown():
-		return fmt.Sprintf("See %v.", p.CrashedAt().In(folder))
+		see = fmt.Sprintf("See %v.", p.CrashedAt().In(folder))
 	case isUnnamed(p):
-		return `See the rule "` + text.EscapeLine(p.Rule) + `".`
+		see = `See the rule "` + text.EscapeLine(p.Rule) + `".`
 	}
-	return ""
+	return strings.TrimSpace(p.Limit + " " + see)
 }
 
 // isUnnamed reports whether a problem says only what happens, and not what should happen.
@@ -245,11 +246,12 @@ func titleWithID(p explain.Problem) string {
 	return p.Title + " (" + p.ID + ")"
 }
 
-// details returns the problem's Detail, preceded by the place of the crash if there is one. folder is
-// the program's folder, or "".
+// details returns the problem's Detail, preceded by the place of the crash and the limit, if there are
+// any. folder is the program's folder, or "".
 func details(p explain.Problem, folder string) string {
+	words := strings.TrimSpace(p.Limit + " " + p.Detail)
 	if !p.CrashedAt().IsKnown() {
-		return p.Detail
+		return words
 	}
-	return strings.TrimSpace(fmt.Sprintf("It crashes at %v. %s", p.CrashedAt().In(folder), p.Detail))
+	return strings.TrimSpace(fmt.Sprintf("It crashes at %v. %s", p.CrashedAt().In(folder), words))
 }

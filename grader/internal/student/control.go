@@ -86,7 +86,7 @@ func (c *Control) Run(ctx context.Context, req group.Request) error {
 	for _, leader := range leaders {
 		answer, err := leader.sendOnce(ctx, req)
 		if answer.IsLost() {
-			err = errors.New(answer.Fault.Detail)
+			err = errors.New(answer.Fault.Message())
 		}
 		if err != nil {
 			return machineError(c.program.Language, err)

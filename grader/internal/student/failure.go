@@ -152,6 +152,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	fault.FullHeap = crash.hasFullHeap()
 	fault.Limit = l.program.limitMet(l.limits, p.cmd.Excess(), crash.message)
 	fault.OverLimit = p.cmd.Excess() != ""
+	fault.Advice = l.program.importAdvice(crash.message, crash.place)
 	fault.IsBug = crash.isBug(l.program.Language, p.cmd.ProcessState.ExitCode())
 	switch {
 	case p.cmd.Excess() == sandbox.OutOfMemory:
@@ -162,11 +163,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 		fault.Cause = group.Finished
 	}
 
-	fault = withMessage(fault, crash.message)
-	if advice := l.program.ImportAdvice(crash.message, crash.place); advice != "" {
-		fault.Detail += ". " + advice
-	}
-	return group.Answer{Fault: fault, Place: crash.place}, nil
+	return group.Answer{Fault: withMessage(fault, crash.message), Place: crash.place}, nil
 }
 
 // memoryFault returns the fault for an answer that came only after the program had exceeded the memory limit.
@@ -174,7 +171,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 func (l *Leader) memoryFault() *group.Fault {
 	fault := faultf(group.Exited, group.OutOfMemory, "your program ran out of memory before it answered")
 	fault.Limit, fault.OverLimit = l.program.limitMet(l.limits, sandbox.OutOfMemory, ""), true
-	return withMessage(fault, "")
+	return fault
 }
 
 // limitFault returns the fault for an error that isExhausted. Go and JavaScript answer with such an error
@@ -187,14 +184,11 @@ func (l *Leader) limitFault(refusal string) *group.Fault {
 	return withMessage(fault, text.Truncate(text.EscapeLine(l.program.readable(refusal)), maxColumns))
 }
 
-// withMessage adds the program's message, which may be "", and any Limit to a fault's Detail.
+// withMessage adds the program's message, which may be "", to a fault's Detail.
 func withMessage(fault *group.Fault, message string) *group.Fault {
 	if message != "" {
 		fault.Detail += ": " + message
 		fault.Quote = message
-	}
-	if fault.Limit != "" {
-		fault.Detail += ". " + fault.Limit
 	}
 	return fault
 }

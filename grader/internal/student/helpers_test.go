@@ -113,7 +113,7 @@ func checkOutcome(t *testing.T, answers, correct []group.Answer, want string) {
 		switch {
 		case a.Fault != nil:
 			got += "f"
-			t.Logf("request %d: %s", i, a.Fault.Detail)
+			t.Logf("request %d: %s", i, a.Fault.Message())
 		case group.Same(a, correct[i]):
 			got += "r"
 		default:
@@ -138,7 +138,7 @@ func checkFault(t *testing.T, got group.Answer, kind group.FaultKind, detail str
 // describeFault returns the detail of an answer's fault, and its place if that is known.
 func describeFault(a group.Answer) string {
 	if !a.Place.IsKnown() {
-		return a.Fault.Detail
+		return a.Fault.Message()
 	}
-	return fmt.Sprintf("%s (%v)", a.Fault.Detail, a.Place)
+	return fmt.Sprintf("%s (%v)", a.Fault.Message(), a.Place)
 }

@@ -22,10 +22,10 @@ var (
 
 const checkThePath = "Check the path in the import."
 
-// ImportAdvice returns advice if a runtime's message says that it cannot find a module, or else "". The
+// importAdvice returns advice if a runtime's message says that it cannot find a module, or else "". The
 // module is a path, such as "./Helper.js", or a dotted name, such as "utils.helper". importer is the line
 // of the import, if that is known.
-func (p *Program) ImportAdvice(message string, importer text.Place) string {
+func (p *Program) importAdvice(message string, importer text.Place) string {
 	const typoEvery = 4 // A name is similar if at most one letter in so many differs.
 
 	m := missingModule.FindStringSubmatch(message)
@@ -38,8 +38,14 @@ func (p *Program) ImportAdvice(message string, importer text.Place) string {
 		return why
 	}
 
-	if file := p.fileMeantBy(module); file != "" && file != importer.File {
-		return "You have a file " + text.EscapeLine(p.path(file)) + ". " + p.howToImport(file, importer)
+	files := p.filesWithin(module)
+	shown := func(file string) string { return text.EscapeLine(p.path(file)) }
+	isImporter := func(file string) bool { return file == importer.File }
+	switch meant := slices.DeleteFunc(p.filesMeantBy(module, files), isImporter); {
+	case len(meant) == 1:
+		return "You have a file " + shown(meant[0]) + ". " + p.howToImport(meant[0], importer)
+	case len(meant) > 1:
+		return "You have both " + shown(meant[0]) + " and " + shown(meant[1]) + ". " + checkThePath
 	}
 
 	parts := strings.Split(moduleExtension.ReplaceAllString(wanted, ""), ".")
@@ -49,13 +55,13 @@ func (p *Program) ImportAdvice(message string, importer text.Place) string {
 			return distance <= (len(name)+1)/typoEvery
 		})
 	}
-	for _, file := range p.Files.Names() {
+	for _, file := range files {
 		names := strings.Split(strings.TrimSuffix(file, path.Ext(file)), "/")
 		switch {
 		case slices.Contains(names, parts[len(parts)-1]):
-			return "You have a file " + text.EscapeLine(p.path(file)) + ". " + checkThePath
+			return "You have a file " + shown(file) + ". " + checkThePath
 		case slices.ContainsFunc(names, isSimilar):
-			return "You have a file " + text.EscapeLine(p.path(file)) + ". Check how the import spells it."
+			return "You have a file " + shown(file) + ". Check how the import spells it."
 		}
 	}
 
@@ -66,9 +72,21 @@ func (p *Program) ImportAdvice(message string, importer text.Place) string {
 		"Only the standard library and your own files can be imported, even if more is installed."
 }
 
-// fileMeantBy returns the first of p.Files that has the name of a module, in whatever folder, or "". A path
-// into a package, such as "lodash/assign", means a file only if that lies in such a folder.
-func (p *Program) fileMeantBy(module string) string {
+// filesWithin returns the names of those p.Files among which to look for a module. Python reports a dotted
+// name only if it has found the first part. So "json.decode" lies in json, and is not the student's decode.py.
+func (p *Program) filesWithin(module string) []string {
+	first, _, isDotted := strings.Cut(module, ".")
+	if p.Language != submission.Python || !isDotted {
+		return p.Files.Names()
+	}
+	return slices.DeleteFunc(p.Files.Names(), func(file string) bool {
+		return file != first+".py" && !strings.HasPrefix(file, first+"/")
+	})
+}
+
+// filesMeantBy returns those files that have the name of a module, in whatever folder. A path into a
+// package, such as "lodash/assign", means a file only if that lies in such a folder.
+func (p *Program) filesMeantBy(module string, files []string) []string {
 	name := moduleExtension.ReplaceAllString(filepath.ToSlash(module), "")
 	if p.Language == submission.Python {
 		name = name[strings.LastIndexByte(name, '.')+1:]
@@ -76,12 +94,13 @@ func (p *Program) fileMeantBy(module string) string {
 		name = path.Base(name)
 	}
 
-	for _, file := range p.Files.Names() {
+	var meant []string
+	for _, file := range files {
 		if strings.HasSuffix("/"+strings.TrimSuffix(file, path.Ext(file)), "/"+name) {
-			return file
+			meant = append(meant, file)
 		}
 	}
-	return ""
+	return meant
 }
 
 // howToImport returns a sentence that says how an import names one of p.Files. Python looks for a module

@@ -1,6 +1,7 @@
 package student
 
 import (
+	"strings"
 	"testing"
 
 	"muster/grader/internal/student/submission"
@@ -31,10 +32,19 @@ func TestImportAdvice(t *testing.T) {
 		checkImportAdvice(t, submission.JavaScript, "Cannot find module '"+c.module+"'", c.file, c.importer,
 			"You have a file "+c.file+". "+c.want)
 	}
+	checkImportAdvice(t, submission.JavaScript, "Cannot find module './bits'", "a/bits.js,b/bits.js", "decode.js",
+		"You have both a/bits.js and b/bits.js. Check the path in the import.")
+	checkImportAdvice(t, submission.JavaScript, "Cannot find module 'decode'", "decode.js,lib/decode.js", "decode.js",
+		`You have a file lib/decode.js. To import it, write "./lib/decode.js".`)
 
-	for _, c := range []struct{ module, file, want string }{
+	for _, c := range []struct{ module, files, want string }{
 		{"helpers", "lib/helpers.py", "You have a file lib/helpers.py. Its name in an import is lib.helpers."},
-		{"lib.helpers", "helpers.py", "You have a file helpers.py. Its name in an import is helpers."},
+		{"lib.helpers", "lib/a/helpers.py", "You have a file lib/a/helpers.py. Its name in an import is lib.a.helpers."},
+		{"json.decode", "decode.py", unknown},
+		{"json.helpers", "helpers.py", unknown},
+		{"lib.bit", "bit.py,lib/bits.py", "You have a file lib/bits.py. " + spelling},
+		{"bits", "a/bits.py,b/bits.py", "You have both a/bits.py and b/bits.py. Check the path in the import."},
+		{"a.bits", "a/c/bits.py,b/bits.py", "You have a file a/c/bits.py. Its name in an import is a.c.bits."},
 		{"helpers.py", "helpers.py", "You have a file helpers.py. Its name in an import is helpers."},
 		{"helpers", "my lib/helpers.py", "You have a file my lib/helpers.py. Check the path in the import."},
 		{"lib.helper", "lib/helpers.py", "You have a file lib/helpers.py. " + spelling},
@@ -42,22 +52,25 @@ func TestImportAdvice(t *testing.T) {
 		{"lib.tools", "lib/helpers.py", "You have a file lib/helpers.py. " + spelling},
 		{"helpers.read_int", "helpers.py", "You have a file helpers.py. " + spelling},
 		{"lib", "src/lib/bits.py", "You have a file src/lib/bits.py. Check the path in the import."},
-		{"lib.decode", "decode.py", "You have a file decode.py. Check the path in the import."},
 		{"structs", "helpers.py", unknown},
 	} {
-		checkImportAdvice(t, submission.Python, "No module named '"+c.module+"'", c.file, "decode.py", c.want)
+		checkImportAdvice(t, submission.Python, "No module named '"+c.module+"'", c.files, "decode.py", c.want)
 	}
 }
 
-func checkImportAdvice(t *testing.T, l submission.Language, message, file, importer, want string) {
+// checkImportAdvice takes the names of the program's files with commas between them.
+func checkImportAdvice(t *testing.T, l submission.Language, message, files, importer, want string) {
 	t.Helper()
 	var at text.Place
 	if importer != "" {
 		at = text.Place{File: importer, Line: 1}
 	}
 
-	p := Program{Submission: submission.Submission{Language: l, Dir: ".", Files: submission.Files{file: nil}}}
-	if got := p.ImportAdvice(message, at); got != want {
-		t.Errorf("%s, beside %s:\ngot  %s\nwant %s", message, file, got, want)
+	p := Program{Submission: submission.Submission{Language: l, Dir: ".", Files: submission.Files{}}}
+	for file := range strings.SplitSeq(files, ",") {
+		p.Files[file] = nil
+	}
+	if got := p.importAdvice(message, at); got != want {
+		t.Errorf("%s, beside %s:\ngot  %s\nwant %s", message, files, got, want)
 	}
 }

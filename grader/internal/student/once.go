@@ -185,7 +185,8 @@ func (p *Program) startError(process *process, limits Limits) error {
 	} else if process.cmd.Excess() == sandbox.OutOfMemory || crash.cause() == group.OutOfMemory {
 		broken.addAdvice(p.loopAdvice()) // An endless loop can fill the memory before its time is up.
 	}
-	broken.addAdvice(p.limitMet(limits, process.cmd.Excess(), crash.message))
+	broken.Limit = p.limitMet(limits, process.cmd.Excess(), crash.message)
+	broken.addAdvice(broken.Limit)
 	return p.withRepair("start", broken)
 }
 
@@ -193,7 +194,7 @@ func (p *Program) startError(process *process, limits Limits) error {
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
 // the outermost line that is more than an import. In the starter's main file, only a test call is.
 func (p *Program) startAdvice(c crash) string {
-	if advice := p.ImportAdvice(c.message, c.place); advice != "" {
+	if advice := p.importAdvice(c.message, c.place); advice != "" {
 		return advice
 	}
 	if !p.UsesStarter() || typingError.MatchString(c.message) {

@@ -35,6 +35,9 @@ type Broken struct {
 	// Own is set if Output comes from running the submission's own code, and not from a compiler.
 	Own bool
 
+	// Limit is the sentence of Output that states a limit which the program has met at its start, or "".
+	Limit string
+
 	// Errors lists the messages in Output that refer to a line of the submission, in order.
 	Errors []BuildError
 

@@ -111,7 +111,7 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 
 	// JavaScript answers with an error for a missing module. Its further lines list paths in the sandbox.
 	first, _, _ := strings.Cut(answer.Refusal, "\n")
-	if advice := l.program.ImportAdvice(first, answer.Place); advice != "" {
+	if advice := l.program.importAdvice(first, answer.Place); advice != "" {
 		answer.Refusal = first + ". " + advice
 	}
 	return answer, true

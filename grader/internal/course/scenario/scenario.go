@@ -93,7 +93,7 @@ const maxReasons = 100
 // every check.
 func (s Scenario) Judge(a group.Answer) []string {
 	if a.Fault != nil {
-		return []string{a.Fault.Detail}
+		return []string{a.Fault.Message()}
 	}
 
 	var reasons []string

@@ -18,7 +18,7 @@ func Diff(want, got Answer) []string {
 	case Same(want, got):
 		return nil
 	case got.Fault != nil:
-		return []string{got.Fault.Detail}
+		return []string{got.Fault.Message()}
 
 	case want.Refusal != "":
 		return []string{

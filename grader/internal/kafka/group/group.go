@@ -5,6 +5,7 @@ package group
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"muster/grader/internal/text"
@@ -170,11 +171,22 @@ type Fault struct {
 	// OverLimit is true if Muster stopped the program for exceeding that limit.
 	OverLimit bool
 
+	// Advice says what to change about an import on which the program has crashed. It may be "".
+	Advice string
+
 	// IsBug is true for a crash that no machine can cause, such as an index out of range.
 	IsBug bool
 
 	// FullHeap is true if the runtime has run out of memory, and says that its heap is full.
 	FullHeap bool
+}
+
+// Message returns Detail, followed by any Limit and Advice.
+func (f *Fault) Message() string {
+	if more := strings.TrimSpace(f.Limit + " " + f.Advice); more != "" {
+		return f.Detail + ". " + more
+	}
+	return f.Detail
 }
 
 // Cause is the specific reason for a fault. It does not depend on the programming language.
