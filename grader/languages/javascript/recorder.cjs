@@ -143,6 +143,10 @@ globalThis.muster$ = {
     record(value ? "true" : "false", file, line, describe(variables));
     return value;
   },
+  yields(file, line, variables, value) {
+    record("ended", file, line, describe(variables));
+    return value;
+  },
   returns(file, line, value) {
     record("returns", file, line, [cut(show(value))]);
     return value;
@@ -155,6 +159,19 @@ function children(node) {
   const isKey = (name) => (name === "key" || name === "property") && !node.computed;
   const parts = Object.entries(node).flatMap(([name, part]) => (isKey(name) || name === "label" ? [] : part));
   return parts.filter((part) => typeof part?.type === "string");
+}
+
+// namedBy returns the value to which a declaration, an assignment or a property gives a name, if any.
+function namedBy(node) {
+  switch (node.type) {
+    case "VariableDeclarator":
+      return node.init;
+    case "AssignmentExpression":
+      return node.left.computed ? undefined : node.right;
+    case "Property":
+    case "PropertyDefinition":
+      return node.value;
+  }
 }
 
 // mayLeave reports whether a statement can be left without a result, and without throwing.
@@ -235,14 +252,16 @@ function rewrite(source, file) {
   const variables = (paths) => `[${paths.map((p) => `[${JSON.stringify(p)},()=>${p.split(".")[0]}]`)}]`;
   const event = (kind, node, paths) => `muster$.event("${kind}",${place(node)},${variables(paths)})`;
 
-  // functions rewrites the functions in an expression, or in code that is not itself recorded.
+  // functions rewrites the functions in an expression, or in code that is not itself recorded. An arrow
+  // function without braces has no steps of its own if it stands inside a statement, unless it gets a name.
   function functions(node, isInner) {
     if (node.type === "ClassBody") {
       const [ofInstances, ofClass] = [privateReader(node, false), privateReader(node, true)];
       insert(node.start + 1, `static{muster$.privateReaders.set(this.prototype,${ofInstances}).set(this,${ofClass})}`);
     }
     if (!isFunction(node)) {
-      return children(node).forEach((child) => functions(child, isInner));
+      const isNamed = (child) => isFunction(child) && child === namedBy(node);
+      return children(node).forEach((child) => functions(child, isInner && !isNamed(child)));
     }
     if (node.expression && isInner) {
       insert(node.body.start, `(muster$.called(${place(node)}),`);
@@ -253,7 +272,9 @@ function rewrite(source, file) {
 
     const entered = event("entered", node, node.params.flatMap(pathsIn));
     if (node.expression) {
-      insert(node.body.start, `(${entered},muster$.returns(${place(node.body)},(`);
+      emit("statement", file, node.body.loc.start.line, node.body.loc.end.line);
+      const began = event("began", node.body, pathsIn(node.body));
+      insert(node.body.start, `(${entered},${began},muster$.returns(${place(node.body)},(`);
       functions(node.body, true);
       return insert(node.body.end, ")))");
     }
@@ -317,12 +338,22 @@ function rewrite(source, file) {
       case "EmptyStatement":
         return functions(node, false);
     }
-    if (node.declarations?.every((d) => d.init && isFunction(d.init) && d.init.body.type === "BlockStatement")) {
+    if (node.declarations?.every((d) => d.init && isFunction(d.init))) {
       return functions(node, false);
     }
 
     emit("statement", file, node.loc.start.line, node.loc.end.line);
     const read = readBy(node);
+
+    // A yield ends as soon as it has its value, since the caller's statements run next.
+    const { type, argument, delegate } = node.expression ?? {};
+    if (type === "YieldExpression" && argument && !delegate) {
+      insert(node.start, `;${event("began", node, read)};`);
+      insert(argument.start, ` muster$.yields(${place(node)},${variables(read)},(`);
+      functions(node, true);
+      return insert(argument.end, "))");
+    }
+
     insert(node.start, `;${event(mayLeave(node) ? "reached" : "began", node, read)};`);
     if (node.type === "ReturnStatement" && node.argument) {
       insert(node.argument.start, ` muster$.returns(${place(node)},(`);

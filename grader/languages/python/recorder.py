@@ -155,6 +155,11 @@ class Recorder:
         return result
 
     @staticmethod
+    def yields(file: str, line: int, paths: "list[str]", value: object) -> object:
+        record("ended", file, line, *describe(paths))
+        return value
+
+    @staticmethod
     def returns(file, line, value):
         record("returns", file, line, cut(show(value)))
         return value
@@ -265,6 +270,12 @@ class Rewriter:
         if is_compound:
             node.body.insert(0, self.event("entered", node, changed_by(node.target)))
             return [self.event("reached", node, paths_in(header)), node]
+
+        # A yield ends as soon as it has its value, since the caller's statements run next.
+        if isinstance(node, ast.Expr) and isinstance(node.value, ast.Yield) and node.value.value:
+            paths = paths_in(node)
+            node.value.value = self.call("yields", node, self.file, node.lineno, paths, last=node.value.value)
+            return [self.event("began", node, paths), node]
 
         leaving = (ast.Break, ast.Continue, ast.Yield, ast.YieldFrom)
         kind = "reached" if any(isinstance(part, leaving) for part in ast.walk(node)) else "began"

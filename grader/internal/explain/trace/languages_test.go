@@ -375,6 +375,19 @@ exports.decodeSubscription = () => { » ran
 }; »
 `,
 
+		"arrow functions with names": `exports.decodeSubscription = (b) => { » b=[00 01]
+  let pos = 0; » pos=0
+  const next = () => b[pos++]; » ran | returns 0 | ran | returns 1
+  const unused = () => 1; » never ran
+  const by = { » by={sum: function}
+    sum: (x, y) => x + y, » x=0 y=1 | returns 1
+  }; »
+  const odd = [next(), next()].filter((x) => x % 2); » odd=[1]
+  const version = by.sum(0, odd[0]) - 1; » version=0
+  return { version, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+
 		"a getter": `exports.decodeSubscription = () => { » ran
   const r = { pos: 0, get left() {}, end: undefined }; » r={pos: 0, end: undefined}
   return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
@@ -660,4 +673,68 @@ module.exports = { decodeSubscription };
     }
 }
 `, "2 10 11! 4! 10 11 6 8")
+}
+
+func TestArrowFunctionThrowsInItsLastCall(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.js", `function decodeSubscription(b) {
+  let pos = 0;
+  function advance() {
+    return pos++;
+  }
+  const int8 = () => b.readInt8(advance());
+  try {
+    for (;;)
+      int8();
+  } catch {}
+  return { version: 0, topics: [], userData: null };
+}
+module.exports = { decodeSubscription };
+`, "1 2 8 6 3 4 6 9 8 6 3 4 6 9 8 6 3 4 6! 9! 11")
+}
+
+// The last call of byte fails. The lines of the generator and those of its caller take turns.
+func TestYieldComesAfterItsCalls(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.py", `def decode_subscription(b):
+    try:
+        for n in numbers(b):
+            last = n
+    except IndexError:
+        return 0, [], None
+def numbers(b):
+    yield byte(b, 1)
+    yield byte(b, 2)
+def byte(b, i):
+    return b[i]
+`, "1 3 7 10 11 8 3 4 10 11! 9! 6")
+
+	checkSteps(t, "decode.js", `function decodeSubscription(b) {
+  try {
+    for (const n of numbers(b))
+      b.last = n;
+  } catch {}
+  return { version: 0, topics: [], userData: null };
+}
+function* numbers(b) {
+  yield byte(b, 1);
+  yield byte(b, 2);
+}
+function byte(b, i) {
+  return b.readInt8(i);
+}
+module.exports = { decodeSubscription };
+`, "1 3 8 12 13 9 3 4 12 13! 10! 6")
+}
+
+// A step never has values from after the steps that follow it.
+func TestYieldFromEndsAfterItsCalls(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.py", `def decode_subscription(b):
+    return sum(outer([0])), [], None
+def outer(left):
+    yield from inner(left)
+def inner(left):
+    yield left.pop()
+`, "1 3 4 5 6 4 2")
 }

@@ -217,10 +217,11 @@ const afterCallbacks = "after callbacks"
 func (r *recording) addResult(request int, kind string, at text.Place, values []string) {
 	before, isCaller := r.callers[at]
 
-	// A yield is only Reached, since it may never be resumed. If it is, that is still the same visit.
+	// A statement such as "yield from" is only Reached, since it may never be resumed. If it is, other lines
+	// have run in between. So its end is a visit of its own, unless nothing has changed.
 	if last := r.lastVisit(at); kind == recorder.Ended && !isCaller && last != nil && last.kind == recorder.Reached {
 		if len(without(values, last.operands)) > 0 {
-			*last = r.newVisit(request, kind, at, last.operands, values)
+			r.visits = append(r.visits, r.newVisit(request, kind, at, last.operands, values))
 		}
 		return
 	}
