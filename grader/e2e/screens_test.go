@@ -72,6 +72,12 @@ var screens = map[string]edits{
 		},
 	},
 
+	// Only one scenario has a new topic after a repeated one.
+	"stops-at-a-repeat": {{
+		Old: "subscribers[topic], m.ID)\n\t\t\t}",
+		New: "subscribers[topic], m.ID)\n\t\t\t} else {\n\t\t\t\tbreak\n\t\t\t}",
+	}},
+
 	// One scenario alone fails, so its description stands beside its own case.
 	"described": {
 		gradertest.After(gradertest.DecodeBegins, "if len(metadata) > 1 && metadata[0] == ' ' { metadata[0] = 0 }"),

@@ -151,3 +151,16 @@ Feature: Only subscribers share a topic
       | member | audit | orders |
       | c1     | 0     | 0 1    |
       | c2     |       | 2 3    |
+
+  Scenario: A topic listed twice, with another topic after it
+    The topics after a repeat still count: "c1" subscribes to "orders" too.
+
+    Given topic "audit" has 1 partition
+    And topic "orders" has 4 partitions
+    And member "c1" subscribes to "audit", "audit", "orders"
+    And member "c2" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | audit | orders |
+      | c1     | 0     | 0 1    |
+      | c2     |       | 2 3    |
