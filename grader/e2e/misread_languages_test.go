@@ -92,6 +92,7 @@ func TestAdviceOnAMisreadName(t *testing.T) {
 	for name, bug := range map[string]struct{ old, new, want string }{
 		"length as the end": {old: "b[pos+2:pos+2+n]", new: "b[pos+2:max(pos+2, n)]", want: "or start + length?"},
 		"end as the length": {old: "b[pos+2:pos+2+n]", new: "b[pos+2:][:pos+2+n]", want: "Do you need the length"},
+		"late start":        {old: "b[pos+2:pos+2+n]", new: "b[pos+3:pos+3+n]", want: "that many bytes. Read:"},
 		"no step":           {old: "pos += 2 + n", new: "", want: "Each name takes up 2 bytes plus its length"},
 		"hang": {
 			old: "pos += 2 + n", new: "pos += 1 + n; defer func() { for failed := recover(); failed != nil; {} }()",

@@ -16,7 +16,7 @@ import (
 // A student presses keys, breaks a file and fixes it.
 func TestWatch(t *testing.T) {
 	t.Parallel()
-	dir := gradertest.Solution(t, gradertest.Descending)
+	dir := gradertest.Solution(t, sortsByLength)
 	page := filepath.Join(dir, "report.html") // which must not start another run
 	correct := gradertest.ReadFile(t, "../../solution/assign.go")
 
@@ -47,7 +47,7 @@ func TestWatch(t *testing.T) {
 		}
 	}
 
-	if screen := expect("in the wrong direction"); strings.Contains(screen, "assign.go:") {
+	if screen := expect("as numbers, or by length"); strings.Contains(screen, "assign.go:") {
 		t.Errorf("a named mistake has code:\n%s", screen)
 	}
 	if !strings.Contains(gradertest.ReadFile(t, page), "Your code on this case") {
@@ -58,7 +58,7 @@ func TestWatch(t *testing.T) {
 		t.Errorf("the page does not follow %s", stamp)
 	}
 	io.WriteString(keys, "h")
-	checkContains(t, expect("Sort the members by id"), `ids=["c2", "c1"]`)
+	checkContains(t, expect("Sort the members by id"), `ids=["consumer-2", "consumer-10"]`)
 
 	io.WriteString(keys, "b")
 	expect("/report.html\n")
@@ -66,7 +66,7 @@ func TestWatch(t *testing.T) {
 	save(correct + "var _ = brokenOnPurpose\n")
 	expect("undefined: brokenOnPurpose")
 	save(correct)
-	expect("Just won: 2.1 Ranges, 2.2 Order of the members")
+	expect("Just won: 2.2 Order of the members")
 
 	io.WriteString(keys, "q")
 	if err := watch.Wait(); err != nil {

@@ -336,6 +336,8 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 		Code:     d.code,
 		Symptom:  d.Symptom || d.Breaks != reference.NoInvariant, // A broken invariant names no cause.
 		Distinct: d.Exact,
+
+		ManyCauses: d.ManyCauses,
 	}
 
 	c := d.simplestCase(ctx)
@@ -405,11 +407,13 @@ func (p *Problem) describeSymptom(req group.Request, says string) {
 	p.Title = "For at least one " + input + ", " + says
 	p.Observed = says
 
-	// A faulty comparator causes this symptom. So does Java's HashMap, whose order never changes. Static
-	// members are not sorted by their ids.
+	// A faulty comparator causes this symptom, and so does Java's HashMap, whose order never changes. But so do
+	// a remainder that goes to the wrong members, and partitions that are handed out from the last. The hint
+	// therefore states the rule, and blames no sort. Static members are not sorted by their ids.
 	isStatic := func(m group.Member) bool { return m.InstanceID != nil }
 	if says == symptom.WrongOrder && !slices.ContainsFunc(req.Members, isStatic) {
-		p.Hint = "Check what you sort by. Sort the ids after they leave a map or set."
+		p.Hint = "The smallest id gets the range that starts at 0, and the longer ranges come first. " +
+			"Ids that come out of a map or set can be in any order."
 	}
 }
 

@@ -55,6 +55,9 @@ type Problem struct {
 	// Symptom says that the title names an effect, such as a crash, and not its cause.
 	Symptom bool `json:"symptom"`
 
+	// ManyCauses says that the title names a mistake which slips in different places can cause.
+	ManyCauses bool `json:"manyCauses,omitempty"`
+
 	// Distinct is true if the problem is known to be a single mistake that hides no others.
 	Distinct bool `json:"distinct"`
 
@@ -83,8 +86,8 @@ func (p Problem) IsMisreading() bool {
 }
 
 // NeedsListing reports whether the student needs to see their code to find the bug. A symptom names no
-// cause. A misread field shows where a value comes from, but not which line is wrong.
-func (p Problem) NeedsListing() bool { return p.Symptom || p.IsMisreading() }
+// cause, and some mistakes have many. A misread field shows where a value comes from, but not which line is wrong.
+func (p Problem) NeedsListing() bool { return p.Symptom || p.ManyCauses || p.IsMisreading() }
 
 // CanBeTraced reports whether the problem has a case that is worth going through step by step. A
 // case that times out because of its size is not.

@@ -119,8 +119,9 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 			Limit:  p.Limit,
 			Lesson: p.Lesson,
 
-			Symptom:  p.Symptom,
-			Distinct: p.Distinct,
+			Symptom:    p.Symptom,
+			ManyCauses: p.ManyCauses,
+			Distinct:   p.Distinct,
 		})
 	}
 	return kept

@@ -76,7 +76,7 @@ func lossFor(level report.Level, r *report.Report) loss {
 	case !hasProblem:
 		l.Title = "Only hidden rules fail"
 	case hasID(p) && !p.Symptom:
-		l.IsNamed = true
+		l.IsNamed = !p.ManyCauses
 	case p.Case == nil:
 	case hasID(p): // The title names an effect, such as a crash, which can have many causes.
 		l.Title, l.request = fmt.Sprintf("%s (%s)", p.Title, p.Case.Summary), p.Case.Request

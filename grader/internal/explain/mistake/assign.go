@@ -13,10 +13,13 @@ const (
 	sameEntryForAll      = "same-entry-for-all"
 )
 
-// remainderRule and startRule are the advice on remainders. It speaks of longer ranges, since a student
-// who is told to hand out what is left over appends the last partitions to the first ranges.
+// These constants are the advice on remainders. It speaks of longer ranges, since a student who is told
+// to hand out what is left over appends the last partitions to the first ranges. lengthRule is for
+// programs that cut ranges already, and startRule for those that do not.
 const (
 	remainderRule = "If the remainder is r, the first r ranges are one partition longer."
+	divisionRule  = "Kafka divides the partitions by the members. " + remainderRule
+	lengthRule    = "Give your ranges these lengths, and keep each right after the one before it."
 	startRule     = "Work out each length first, and start each range right after the one before it."
 )
 
@@ -42,6 +45,7 @@ var assignorMistakes = []Mistake{
 		Ops:        inOrdered,
 		AboutOrder: true,
 		Always:     true,
+		ManyCauses: true,
 		Title:      "Your members are in the order in which they joined",
 		What:       "Members join in any order, so Kafka sorts them by id before it hands out partitions.",
 		Hint:       "Your code does not sort them, or its sort has no effect here.",
@@ -72,9 +76,10 @@ var assignorMistakes = []Mistake{
 		AboutOrder: true,
 		Always:     true,
 		Plain:      true,
-		Title:      "You sort the member ids in the wrong direction",
+		ManyCauses: true,
+		Title:      "You take the members in reverse order",
 		What:       "Kafka begins with the smallest id, and gives it partition 0.",
-		Hint:       "Sort the ids from the smallest to the largest.",
+		Hint:       "Check the direction in which you compare the ids, collect them and go through them.",
 		ShowsTitle: atLeast(1, 0),
 		Variants:   []reference.Knobs{{DescendingOrder: true}},
 	},
@@ -105,11 +110,12 @@ var assignorMistakes = []Mistake{
 		Variants: inBothOrders(reference.Rotated, reference.Shifted),
 	},
 	{
-		ID:    "unsubscribed-topic",
-		Ops:   inRange,
-		Title: "You count members that did not ask for the topic",
-		What:  "A topic is shared only by the members that subscribe to it.",
-		Hint:  "For each topic, take only the members that list exactly its name. If there are none, skip it.",
+		ID:         "unsubscribed-topic",
+		Ops:        inRange,
+		ManyCauses: true,
+		Title:      "You give partitions to members that did not ask for the topic",
+		What:       "A topic is shared only by the members that list exactly its name. There may be none.",
+		Hint:       "Check which members you collect for each topic, and who gets each range.",
 		Variants: []reference.Knobs{
 			{SharedWith: reference.WantedTopics},
 			{SharedWith: reference.EveryTopic},
@@ -120,13 +126,14 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:      "divides-by-all-members",
-		Ops:     inRange,
-		Always:  true,
-		Title:   "You divide by all members, not by the subscribers",
-		What:    "A topic is shared only by the members that subscribe to it.",
-		Hint:    "Count only the subscribers of the topic, for each share and its start. If there are none, skip it.",
-		Example: "What happens if one of three members does not want the topic?",
+		ID:         "divides-by-all-members",
+		Ops:        inRange,
+		Always:     true,
+		ManyCauses: true,
+		Title:      "You divide by all members, not by the subscribers",
+		What:       "A topic is shared only by the members that subscribe to it. There may be none.",
+		Hint:       "Check which members count for the length of each range, and for its start.",
+		Example:    "What happens if one of three members does not want the topic?",
 		Variants: []reference.Knobs{
 			{SharedWith: reference.CountedAll},
 			{SharedWith: reference.IndexedAll},
@@ -136,9 +143,10 @@ var assignorMistakes = []Mistake{
 		ID:         "leader-topics-only",
 		Ops:        inOrdered,
 		Always:     true,
+		ManyCauses: true,
 		Title:      "You assign only the topics of one member",
 		What:       "The leader assigns every topic that any member wants.",
-		Hint:       "Go through the list of topics that you receive, and skip those that nobody wants.",
+		Hint:       "Check which topics you go through, and which members you find for each.",
 		ShowsTitle: assignsSomething,
 		Variants: []reference.Knobs{
 			{TopicsOf: reference.FirstArrived},
@@ -187,8 +195,8 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You give the extra partitions to the last members",
-		What:        "Divide the partitions by the members. " + remainderRule,
-		Hint:        startRule,
+		What:        divisionRule,
+		Hint:        lengthRule,
 		Example:     "Who gets more if two members share three partitions?",
 		ShowsTitle:  atLeast(1, 1),
 		Variants:    []reference.Knobs{{RangeLength: reference.LastGetMore}},
@@ -199,8 +207,8 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You give all extra partitions to one member",
-		What:        "Divide the partitions by the members. " + remainderRule,
-		Hint:        startRule,
+		What:        divisionRule,
+		Hint:        lengthRule,
 		ShowsTitle:  atLeast(1, 2),
 		Variants: []reference.Knobs{
 			{RangeLength: reference.LastGetsAll},
@@ -212,9 +220,10 @@ var assignorMistakes = []Mistake{
 		Ops:         inRange,
 		Plain:       true,
 		AboutShares: true,
+		ManyCauses:  true,
 		Title:       "Some partitions get no owner",
-		What:        "Divide the partitions by the members. " + remainderRule,
-		Hint:        startRule,
+		What:        divisionRule,
+		Hint:        lengthRule,
 		ShowsTitle:  atLeast(1, 1),
 		Variants:    []reference.Knobs{{RangeLength: reference.NobodyGets}},
 	},
@@ -237,9 +246,10 @@ var assignorMistakes = []Mistake{
 		Ops:         inRange,
 		Plain:       true,
 		AboutShares: true,
-		Title:       "You round the size of each share up",
-		What:        "Kafka rounds the share down. " + remainderRule,
-		Hint:        startRule,
+		ManyCauses:  true,
+		Title:       "Too many of your ranges have an extra partition",
+		What:        "Kafka rounds the quotient down. " + remainderRule,
+		Hint:        "Check what decides the length of each later range.",
 		ShowsTitle:  atLeast(1, 1),
 		Variants: []reference.Knobs{
 			{RangeLength: reference.RoundedUp},
@@ -253,7 +263,7 @@ var assignorMistakes = []Mistake{
 		AboutShares: true,
 		Title:       "You cut the topic in proportion, which spreads the remainder",
 		What:        "Kafka divides whole numbers. " + remainderRule,
-		Hint:        startRule,
+		Hint:        lengthRule,
 		ShowsTitle:  canSpreadRemainder,
 		Variants: []reference.Knobs{
 			{RangeLength: reference.RoundSteps},
@@ -268,7 +278,7 @@ var assignorMistakes = []Mistake{
 		AboutShares: true,
 		Title:       "Some of your ranges start too early",
 		What:        "The first ranges may have one partition more, which moves all later ones.",
-		Hint:        "Start the first range at 0, and each other range right after the one before it.",
+		Hint:        "Start each range right after the one before it, however long that is.",
 		ShowsTitle:  atLeast(1, 1),
 		Variants: []reference.Knobs{
 			{RangeStart: reference.IndexTimesQuotient},
@@ -280,9 +290,10 @@ var assignorMistakes = []Mistake{
 		Ops:         inRange,
 		Plain:       true,
 		AboutShares: true,
+		ManyCauses:  true,
 		Title:       "You give members one partition too many",
 		What:        "A range ends before the partition at which the next one starts.",
-		Hint:        "Leave out the partition whose number is the start plus the length.",
+		Hint:        "Check the length of each range, and the last partition that you put into it.",
 		ShowsTitle:  atLeast(1, 0),
 		Variants: []reference.Knobs{
 			{RangeEnd: reference.Closed},
@@ -295,9 +306,10 @@ var assignorMistakes = []Mistake{
 		Ops:         inOrdered,
 		Plain:       true,
 		AboutShares: true,
+		ManyCauses:  true,
 		Title:       "You count partitions from 1",
 		What:        "The first partition of a topic is 0.",
-		Hint:        "Count the partitions from 0.",
+		Hint:        "Check where your count starts, and what you add to it before you use it.",
 		Variants:    []reference.Knobs{{OneBased: true}},
 	},
 	{
@@ -340,9 +352,10 @@ var assignorMistakes = []Mistake{
 		Ops:         inRange,
 		Plain:       true,
 		AboutShares: true,
+		ManyCauses:  true,
 		Title:       "You give every subscriber all partitions",
-		What:        "Each partition has one owner. Divide the partitions by the members. " + remainderRule,
-		Hint:        startRule,
+		What:        "Each partition has one owner, so each subscriber needs a range of its own.",
+		Hint:        "Check which subscribers you find, which range each gets, and whether they share one list.",
 		ShowsTitle:  atLeast(1, 0),
 		Variants:    []reference.Knobs{{RangeLength: reference.EachTakesAll}},
 	},
@@ -359,9 +372,10 @@ var assignorMistakes = []Mistake{
 		Ops:         inRange,
 		Plain:       true,
 		AboutShares: true,
+		ManyCauses:  true,
 		Title:       "You give a whole topic to one member",
-		What:        "Each subscriber has a share. Divide the partitions by the members. " + remainderRule,
-		Hint:        startRule,
+		What:        "All subscribers of a topic share its partitions, each with a range of its own.",
+		Hint:        "Check which subscribers you find, and which range each of them gets.",
 		ShowsTitle:  atLeast(1, 0),
 		Variants: []reference.Knobs{
 			{RangeLength: reference.LastTakesAll},
@@ -375,9 +389,10 @@ var assignorMistakes = []Mistake{
 		Ops:         inRange,
 		Plain:       true,
 		AboutShares: true,
+		ManyCauses:  true,
 		Title:       "You keep only one partition of each share",
 		What:        "A member gets all partitions of its range.",
-		Hint:        "Add each partition to those that the member has.",
+		Hint:        "Check where a member's list begins, and how each partition gets into it.",
 		Variants:    []reference.Knobs{{KeepsLastPartition: true}},
 	},
 	{
@@ -398,12 +413,13 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:     "one-topic-per-member",
-		Ops:    inOrdered,
-		Always: true,
-		Title:  "You keep only one topic for each member",
-		What:   "A member can get partitions of every topic that it wants.",
-		Hint:   "Add each topic to the member's entry, and keep what is there.",
+		ID:         "one-topic-per-member",
+		Ops:        inOrdered,
+		Always:     true,
+		ManyCauses: true,
+		Title:      "You keep only one topic for each member",
+		What:       "A member can get partitions of every topic that it wants.",
+		Hint:       "Check which topics you find for a member, and how each gets into its entry.",
 		Variants: []reference.Knobs{
 			{KeptTopics: reference.KeepLast, TopicsAsListed: true},
 			{KeptTopics: reference.KeepLast},
@@ -421,7 +437,7 @@ var assignorMistakes = []Mistake{
 		OnlyFails: true,
 		Title:     "Your program crashes when there are no subscribers",
 		What:      "A topic that nobody wants is normal, and so is a group without members.",
-		Hint:      "Skip a topic without subscribers, and do not rely on a first member.",
+		Hint:      "Either you do not skip a topic without subscribers, or you rely on a first member.",
 		Variants: []reference.Knobs{
 			{CrashesOn: reference.CrashesOnUnsubscribedTopic},
 			{CrashesOn: reference.CrashesOnEmptyGroup},

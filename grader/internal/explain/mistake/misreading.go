@@ -131,10 +131,13 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 // the code follows the rule can check it against this sum. It is a fact about the format, since the
 // answers do not show which line is wrong.
 func arithmeticOf(m *misread.Misreading) string {
+	// A slice takes an end, but a call such as Java's new String takes a length.
+	mixesUpEnd := m.Taken.End == m.Correct.Len() || m.Taken.Len() == m.Correct.End
+
 	switch {
-	case m.InContent: // A slice takes an end, but a call such as Java's new String takes a length.
+	case m.InContent && m.Taken.Start == m.Correct.Start && mixesUpEnd:
 		return "Do you need the length, or start + length?"
-	case m.Field == misread.SecondName, m.Field == misread.ThirdName:
+	case !m.InContent && (m.Field == misread.SecondName || m.Field == misread.ThirdName):
 		return "Each name takes up 2 bytes plus its length."
 	}
 	return ""

@@ -68,6 +68,11 @@ type Mistake struct {
 	// Symptom says that the title names an effect, such as a crash, and not its cause.
 	Symptom bool
 
+	// ManyCauses says that slips in different places give this mistake's answers. For example, a topic goes to
+	// one member if its ranges are too long, but also if only one subscriber is collected. The student then
+	// sees the code that ran, and the texts must hold for each of these slips.
+	ManyCauses bool
+
 	// AboutShares says that the mistake is in how one topic is cut into ranges. The explanation then
 	// works out the correct shares.
 	AboutShares bool
