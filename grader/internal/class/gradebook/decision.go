@@ -97,9 +97,11 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 	case !next.Value.isNumber():
 		d.reason, d.history = orphaned, d.history.withLatest(next)
 	case !isSkipped:
-		d.write(now, next, r, whyChanged(now, next, r))
+		d.write(now, next, r)
+		d.reason = whyChanged(now, next, r, d.conversion)
 	case p.Skipped || p.Overwrite:
-		d.write(now, next, r, retried)
+		d.write(now, next, r)
+		d.reason = retried
 	default:
 		d.reason = skipped
 	}
@@ -139,7 +141,7 @@ func barrier(c shownCell, r result) (why reason, isBarred bool) {
 //
 // If the adjustments make the same value of an earlier base, no download can show that the program earns more.
 // So the base does not rise.
-func (d *decision) write(from, to entry, r result, why reason) {
+func (d *decision) write(from, to entry, r result) {
 	for _, e := range append(slices.Clone(d.history.possible()), from) {
 		isEarlier := e.hasSameValue(to) || e.hasSameValue(from) && e.Score != empty
 		if adjusted, _ := r.adjust(e.on(r).Score); isEarlier && adjusted == to.Value {
@@ -147,7 +149,7 @@ func (d *decision) write(from, to entry, r result, why reason) {
 		}
 	}
 
-	d.action, d.reason, d.after, d.conversion = write, why, to.Value, from.conversion(r, to.Value)
+	d.action, d.after, d.conversion = write, to.Value, from.conversion(r, to.Value)
 	d.history = d.history.withLatest(from).withLatest(to)
 }
 
@@ -217,7 +219,8 @@ func (h rowHistory) undo(shown entry, r result, p Permissions) (e entry, isPossi
 	return entry{}, false
 }
 
-func whyChanged(from, to entry, r result) reason {
+// whyChanged returns the reason to write a cell. conversion is as in a decision.
+func whyChanged(from, to entry, r result, conversion value) reason {
 	switch {
 	case from.Value == empty && to.isMusters(r):
 		return filled
@@ -225,9 +228,6 @@ func whyChanged(from, to entry, r result) reason {
 		return restored
 	case from.Owner != muster && from.Value == from.Entered:
 		return replaced
-	}
-
-	switch conversion := from.conversion(r, to.Value); {
 	case to.Value == conversion:
 		return converted
 	case to.Value.isBelow(conversion):
