@@ -80,8 +80,8 @@ func (e entry) conversion(r result, next value) value {
 }
 
 // maximumOfValue returns the maximum for which the value of e stands: that of its base, or that of the result if
-// the platform has rescaled it. The run that finds the new maximum knows which. A later one goes by two facts: only
-// Moodle rescales, and it takes no score above its maximum.
+// the platform has rescaled it. The run that finds the new maximum knows which. A later one expects rescaling only
+// of Moodle, which takes no score above its maximum.
 func (e entry) maximumOfValue(r result) (maximum float64, isKnown bool) {
 	switch {
 	case e.valueMaximum != 0:

@@ -57,7 +57,7 @@ const (
 //   - Deleting an adjustment undoes it. But once a download has shown Muster's score in the place of a
 //     platform's 0, that 0 does not replace a program's points.
 //   - A mistaken run raises nobody: a regrade keeps only a score that has changed the cell, as a download shows.
-//   - A new maximum neither rewards nor punishes; see base.on.
+//   - A new maximum neither rewards nor punishes; see base.factorTo.
 //   - A new download and an import end at the score that is due, or else the reason says why not.
 //
 // It finds the entry that the cell stands for now, and the next one that follows from the result. Say that a

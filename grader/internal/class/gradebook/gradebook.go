@@ -5,9 +5,10 @@
 //	NewRegister    lists the students, with a gradebook or without, and gives them their adjustments
 //	Register.Plan  calls decide for each student's cell
 //
-// The function decide has all rules about which cell changes. The file to import, the lists for the instructor
-// and the sentences for the students only read its decisions. The file for Moodle or Canvas has only the
-// rows that change, so that importing it undoes nothing in the others.
+// Register.Plan first brings the history to the scale of this run, and settles whose 0 a new row of Moodle
+// has. From that, the function decide says which cell changes. The file to import, the lists for the
+// instructor and the sentences for the students only read its decisions. The file for Moodle or Canvas has
+// only the rows that change, so that importing it undoes nothing in the others.
 package gradebook
 
 import (

@@ -146,7 +146,7 @@ func (h History) rescaled(factor float64, cells map[string]shownCell) History {
 // the majority decides. A cell that fits only the other case is a person's.
 //
 // Only Muster's scores count, since an instructor converts their own by hand. But a filtered download may have
-// none of them. So the others break a tie in Moodle, which is the platform that rescales.
+// none of them. So the others break a tie in Moodle, which is known to rescale.
 func (h History) isRescaled(factor float64, cells map[string]shownCell) bool {
 	own, all := 0, 0
 	for key, c := range cells {

@@ -71,8 +71,9 @@ type Scale struct {
 	IsCapped bool `json:"capped"`
 }
 
-// mayRescale reports whether the platform can convert all scores to a new maximum. Only Moodle can, and only its
-// scale is capped.
+// mayRescale reports whether the platform is known to offer converting all scores to a new maximum. That is
+// Moodle, the only one whose scale is capped. Others can rescale too, such as Sakai, but a plain file does
+// not name its platform.
 func (s Scale) mayRescale() bool { return s.IsCapped }
 
 // earned returns the score of a program, which is empty if it was not graded.
