@@ -126,9 +126,12 @@ func (r *Register) adjust(a Adjustment, earlier *directory) error {
 	return nil
 }
 
-// checkAmount returns an error if an adjustment has more points than there are. They are probably meant for
-// another scale, or as a percentage.
+// checkAmount returns an error if an adjustment deducts more than the whole score, or has more points than
+// there are. Those are probably meant for another scale, or as a percentage.
 func (s Scale) checkAmount(a Adjustment) error {
+	if a.verb == deduct && a.isPercent && a.amount > 100 {
+		return fmt.Errorf("%v%% is more than the whole score: deduct at most 100%%", a.amount)
+	}
 	if a.isPercent || a.amount <= s.Maximum {
 		return nil
 	}

@@ -196,19 +196,34 @@ func TestBrowserRealClass(t *testing.T) {
 	}
 }
 
-func TestBrowserRefusesADeductionAboveTheMaximum(t *testing.T) {
+func TestBrowserRefusesTooLargeAmounts(t *testing.T) {
 	const copyWith = `((offer) => {
 		offer.querySelector("[name=amount]").value = %q;
+		offer.querySelector("[role=status]").textContent = "";
 		offer.querySelector("button").click();
 		return offer.querySelector("[role=status]").textContent;
-	})(Array.from(document.querySelectorAll(".offer")).find((offer) => offer.textContent.includes("Deduct points")))`
+	})(Array.from(document.querySelectorAll(".offer")).find((offer) => offer.textContent.includes(%q)))`
+
+	const (
+		aboveMaximum = "That is more than the maximum of 25 points. Type the amount on that scale."
+		aboveScore   = "That is more than the whole score. Deduct at most 100%."
+	)
 
 	ctx := gradertest.Browser(t)
 	open(t, ctx, realClass(), desktop)
-	for amount, isRefused := range map[string]bool{"30": true, "30%": false, "25": false} {
-		status := gradertest.Evaluate[string](t, ctx, fmt.Sprintf(copyWith, amount))
-		if strings.Contains(status, "more than the maximum of 25 points") != isRefused {
-			t.Errorf("%s gives %q", amount, status)
+	for _, test := range []struct{ offer, amount, refusal string }{
+		{"Deduct points", "25", ""},
+		{"Deduct points", "30", aboveMaximum},
+		{"Deduct points", "30%", ""},
+		{"Deduct points", "100%", ""},
+		{"Deduct points", "150%", aboveScore},
+		{"Deduct points", " 100,5 % ", aboveScore},
+		{"Add points", "25,5", aboveMaximum},
+		{"Add points", "150%", ""},
+	} {
+		status := gradertest.Evaluate[string](t, ctx, fmt.Sprintf(copyWith, test.amount, test.offer))
+		if status != test.refusal {
+			t.Errorf("%+v gives %q", test, status)
 		}
 	}
 }

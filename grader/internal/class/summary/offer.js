@@ -7,12 +7,19 @@ function asCell(text) {
   return /[,;:\t"]/.test(cell) ? '"' + cell.replaceAll('"', '""') + '"' : cell;
 }
 
-// whyRefused says why Muster would refuse the amount in an input, or returns "". maximum limits the points.
-function whyRefused(amount, maximum) {
+// whyRefused says why Muster would refuse the amount in an input, or returns "". action is "add" or
+// "deduct", and maximum limits the points.
+function whyRefused(amount, action, maximum) {
   if (!amount.checkValidity()) {
     return "First type an amount without a sign, such as 2.5 or 20%.";
   }
-  if (Number(amount.value.replace(",", ".")) > maximum) {
+
+  const number = parseFloat(amount.value.replace(",", "."));
+  const isPercent = amount.value.includes("%");
+  if (isPercent && action === "deduct" && number > 100) {
+    return "That is more than the whole score. Deduct at most 100%.";
+  }
+  if (!isPercent && number > maximum) {
     return `That is more than the maximum of ${maximum} points. Type the amount on that scale.`;
   }
   return "";
@@ -35,7 +42,7 @@ function setUpOffer(offer) {
   }
 
   offer.querySelector("button").addEventListener("click", async () => {
-    status.textContent = whyRefused(amount, Number(offer.dataset.maximum));
+    status.textContent = whyRefused(amount, offer.dataset.action, Number(offer.dataset.maximum));
     if (status.textContent) {
       amount.focus();
       return;
