@@ -73,7 +73,15 @@ type record struct {
 }
 
 func (r record) grade(d report.Disclosure) gradebook.Grade {
-	return gradebook.Grade{Points: r.Points, Of: r.Of, Comment: r.Disclosed(d).Comment()}
+	return gradebook.Grade{
+		Points: r.Points, Of: r.Of, HasProgram: r.hasProgram(), Comment: r.Disclosed(d).Comment(),
+	}
+}
+
+// hasProgram reports whether the upload has a program. If the grader has failed, as it does without the
+// program's runtime, the record describes no work. An upload without a program causes no such error.
+func (r record) hasProgram() bool {
+	return r.Verdict != report.NotGraded || r.Work != nil || r.GraderError != ""
 }
 
 func (s Store) path(name string) string { return filepath.Join(s.Dir, name) }

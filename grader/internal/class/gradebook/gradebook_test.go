@@ -38,7 +38,7 @@ type points map[string]int
 func (p points) grades() map[string]Grade {
 	grades := map[string]Grade{}
 	for name, n := range p {
-		grades[name] = Grade{Points: n, Of: 100}
+		grades[name] = Grade{Points: n, Of: 100, HasProgram: true}
 	}
 	return grades
 }

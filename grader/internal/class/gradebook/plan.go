@@ -74,17 +74,17 @@ func (p *Plan) decide(s *Student, r result) decision {
 		h = rowHistory{}
 	case p.History.IsLost:
 		h = afterLoss(c, r)
-	case p.isZeroForWork(s, r):
+	case p.isZeroForWork(s):
 		h = h.withLatest(h.enteredBy(person, c.value))
 	}
 	return decide(c, h, r, p.register.permissionsFor(s, p.allowed))
 }
 
-// isZeroForWork reports whether a row that no run has seen has a 0 beside graded work, in Moodle. That 0 is not for
+// isZeroForWork reports whether a row that no run has seen has a 0 beside a program, in Moodle. That 0 is not for
 // missing work, and Moodle enters none by itself, so it is a person's verdict.
-func (p *Plan) isZeroForWork(s *Student, r result) bool {
+func (p *Plan) isZeroForWork(s *Student) bool {
 	isZero := p.register.Book.worksheet != nil && valueOf(s.Cell) == "0"
-	return isZero && r.program != empty && !p.register.History.mayHaveSeen(s.Key)
+	return isZero && p.grades[s.Upload].HasProgram && !p.register.History.mayHaveSeen(s.Key)
 }
 
 // Finished returns the history for the next run, once this one has written all its files.

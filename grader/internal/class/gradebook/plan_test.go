@@ -10,10 +10,12 @@ func TestWhoseZeroItIs(t *testing.T) {
 	for name, test := range map[string]struct {
 		site            siteKind
 		isMissing       bool
+		lacksRuntime    bool
 		deducted, after string
 	}{
 		"a tutor's in Moodle":        {site: moodleSite, deducted: "0", after: "0"},
 		"in German too":              {site: germanSite, deducted: "0", after: "0"},
+		"beside an ungraded program": {site: moodleSite, lacksRuntime: true, deducted: "0", after: "0"},
 		"for missing work in Moodle": {site: moodleSite, isMissing: true, deducted: "16", after: "20"},
 		"Canvas's own":               {site: canvasSite, deducted: "16", after: "20"},
 		"any in a list":              {site: listSite, deducted: "16", after: "20"},
@@ -25,9 +27,10 @@ func TestWhoseZeroItIs(t *testing.T) {
 			if test.isMissing {
 				delete(m.earned, "s1")
 			}
+			m.lacksRuntime = test.lacksRuntime
 			m.step()
 
-			m.earned["s1"] = 100
+			m.earned["s1"], m.lacksRuntime = 100, false
 			if offer := m.step().offer("s1", deduct); (offer.Rows != nil) != (test.deducted != "0") {
 				t.Errorf("the offer is %+v", offer)
 			}

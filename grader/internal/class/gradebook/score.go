@@ -13,6 +13,9 @@ import (
 type Grade struct {
 	Points, Of int
 
+	// HasProgram is true if the upload has a program, whether or not that could be graded.
+	HasProgram bool
+
 	// Comment is the feedback for the student. It does not mention the points.
 	Comment string
 }

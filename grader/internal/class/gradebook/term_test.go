@@ -34,6 +34,9 @@ type term struct {
 	worth  int
 	earned points
 
+	// lacksRuntime is true while the machine can grade none of those programs.
+	lacksRuntime bool
+
 	// serial makes each row and each score of a person unique.
 	serial int
 
@@ -275,7 +278,10 @@ func (m *term) setMaximum(c change) {
 func (m *term) plan(file savedFile, allowed Permissions, late int) *Plan {
 	grades := map[string]Grade{}
 	for name, n := range m.earned {
-		grades[name] = Grade{Points: n, Of: m.worth}
+		grades[name] = Grade{Points: n, Of: m.worth, HasProgram: true}
+		if m.lacksRuntime {
+			grades[name] = Grade{HasProgram: true}
+		}
 	}
 	return m.register(file, late).Plan(grades, allowed, m.site.tick())
 }
