@@ -37,7 +37,7 @@ func (r *Run) setRegister() error {
 	return nil
 }
 
-// adjusted returns the report to show for an upload. A student whose score is set is not called "not graded".
+// adjusted returns the report on an upload for the instructor. One whose score is set is not called "not graded".
 func (r *Run) adjusted(upload string, graded *report.Report) *report.Report {
 	if graded.Verdict == report.NotGraded && r.register.IsSet(upload) {
 		return report.AfterSet(graded)

@@ -108,7 +108,10 @@ func (r *Run) finish() error {
 func (p *Plan) writeStudent(u export.Upload, r record) error {
 	m, standing := p.run.Manifest, p.scores.StandingOf(u.Name)
 
-	shown := *p.run.adjusted(u.Name, r.Disclosed(m.Disclose()))
+	shown := *r.Disclosed(m.Disclose())
+	if shown.Verdict == report.NotGraded && standing.IsByHand {
+		shown = *report.AfterSet(&shown)
+	}
 	shown.InClass, shown.Exercise = true, m.Exercise
 	shown.InGradebook, shown.GradebookDiffers = standing.Words, standing.DiffersFromTests
 	shown.Adjustments = standing.Steps

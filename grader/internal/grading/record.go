@@ -169,7 +169,7 @@ func (a *attempt) failsOnlyHere(ctx context.Context, how string) *report.Report 
 		did = "earned " + text.Count(points, "point")
 	}
 
-	const format = "%s the program has %s, says its record. %s it %s. So it has no score yet."
+	const format = "%s the program has %s, says its record. %s it %s. So it is not graded."
 	why := fmt.Sprintf(format, atHome, did, here, how)
 	r := a.notGraded(&submission.NoProgram{Sentence: why})
 	r.Home.FailsHere = true

@@ -43,7 +43,9 @@ func (n *note) result() {
 	switch {
 	case r.InGradebook != "":
 		score = "**" + plain(r.InGradebook) + "** "
-	case r.Verdict != NotGraded && r.Verdict != SetByHand:
+	case r.Verdict == SetByHand:
+		score = "**" + plain(r.Next) + "** "
+	case r.Verdict != NotGraded:
 		score = "**" + text.Capitalize(r.PointsInWords()) + ".** "
 	}
 	if adjustments := r.adjustmentList(); adjustments.Lines != nil {
@@ -53,7 +55,8 @@ func (n *note) result() {
 	}
 
 	switch r.Verdict {
-	case SetByHand: // The score and the adjustments say all.
+	case SetByHand:
+		n.paragraph("", strings.TrimSpace(score), "")
 	case NotGraded:
 		n.paragraph("", strings.TrimSpace(score), "")
 		n.notGraded()

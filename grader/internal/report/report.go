@@ -26,7 +26,7 @@ const (
 	Broken    = "broken"     // The program could not be built or started, and gets 0 points.
 	NotGraded = "not-graded" // No program was found, or the grader failed. There is no score, not even 0.
 
-	// SetByHand takes the place of NotGraded in the outputs of a class, once the instructor has set the score.
+	// SetByHand takes the place of NotGraded in the outputs of a class, once a person has decided the score.
 	SetByHand = "set"
 )
 
@@ -395,7 +395,7 @@ func AfterError(submission string) *Report {
 	return r
 }
 
-// AfterSet returns the report for a submission that was not graded, and whose score the instructor has set.
+// AfterSet returns the report for a submission that was not graded, and whose score a person has decided.
 // It leaves out what the student would have had to do to get a score. Its headline also holds if the gradebook
 // does not take that score, as for a student who is excused.
 func AfterSet(notGraded *Report) *Report {

@@ -122,6 +122,13 @@ func (d decision) isDue() bool { return d.after == d.due }
 // isKept reports whether the cell gets or keeps a score of Muster's that rests on an earlier one.
 func (d decision) isKept() bool { return d.isMusters && d.hasEarlierBase }
 
+// isByHand reports whether the cell ends with a score above 0 that a person has entered or locked. A 0 does
+// not count, since it may only stand for missing work.
+func (d decision) isByHand() bool {
+	isGivenBack := d.action == write && !d.isMusters
+	return d.after.isAboveZero() && (d.reason == entered || d.reason == locked || isGivenBack)
+}
+
 // barrier returns the reason why a cell takes no score at all, if there is one.
 func barrier(c shownCell, r result) (why reason, isBarred bool) {
 	switch {

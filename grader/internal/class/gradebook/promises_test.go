@@ -109,6 +109,10 @@ func (m *term) checkResult() {
 		if page := plan.StandingOf(nameOf(id)).Cell; valueOf(page) != value(got) {
 			m.t.Fatalf("s%d has %q, but the page has %q", id, got, page)
 		}
+		isStated := strings.Contains(strings.ReplaceAll(pageOf(plan, id), ",", "."), "Your score is "+got+" of")
+		if m.site.scores[id] > 0 && !m.has(id, "withhold") && !isStated {
+			m.t.Fatalf("s%d has %s, but reads %q", id, got, pageOf(plan, id))
+		}
 		if isAbove := hundredths(m.site.scores[id]) > m.site.maximum; isAbove != isIn(id, plan.AboveMaximum()) {
 			m.t.Fatalf("s%d has %q, and %v are above the maximum", id, got, plan.AboveMaximum())
 		}

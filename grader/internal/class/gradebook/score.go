@@ -54,6 +54,8 @@ func (v value) isBelow(other value) bool {
 	return isNumber && isAlsoNumber && a < b
 }
 
+func (v value) isAboveZero() bool { return plain(0).isBelow(v) }
+
 // decimals is the number of decimal places in a score.
 const decimals = 2
 
@@ -179,7 +181,7 @@ func (s Scale) apply(a Adjustment, before value) (value, string) {
 	}
 
 	if !hasScore {
-		return empty, words + ", once there is a score."
+		return empty, words + ", once a program is graded."
 	}
 	after := plain(max(0, round(score, decimals)))
 	return after, words + ", which makes " + s.format(after) + "."

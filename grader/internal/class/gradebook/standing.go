@@ -28,6 +28,10 @@ type Standing struct {
 	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
 	Steps []string `json:"adjustments,omitempty"`
 
+	// IsByHand is true if a person has decided all their scores, so that nobody has to hand in a program
+	// that can be graded.
+	IsByHand bool `json:"-"`
+
 	// IsWithheld is true if all their scores are withheld, and HasWithheld if their page is. Words then has no
 	// score, and is all that they may read.
 	IsWithheld  bool `json:"withheld,omitempty"`
@@ -47,7 +51,7 @@ func (p *Plan) StandingOf(upload string) Standing {
 	first := students[0]
 	shared := Standing{
 		Cell: p.cellAfter(first), Steps: p.stepsOf(first), HasLeft: p.register.hasLeft(upload),
-		IsWithheld: true, HasWithheld: p.register.isWithheld[upload],
+		IsByHand: p.isByHand(upload), IsWithheld: true, HasWithheld: p.register.isWithheld[upload],
 	}
 	if shared.HasWithheld {
 		shared.Tags = []string{explanations[withheld].tag}
@@ -82,17 +86,28 @@ func (p *Plan) StandingOf(upload string) Standing {
 	return shared
 }
 
+// isByHand returns Standing.IsByHand.
+func (p *Plan) isByHand(upload string) bool {
+	for _, s := range p.register.ofUpload[upload] {
+		if !s.has(set) && !p.decisions[s].isByHand() {
+			return false
+		}
+	}
+	return true
+}
+
 // wordsFor returns Standing.Words. first is one of the students.
 func (p *Plan) wordsFor(first *Student, shared Standing, haveSameSteps bool) string {
 	r, d := p.resultOf(first), p.decisions[first]
 	isAdjusted := haveSameSteps && first.adjustments != nil && d.due != empty
+	hasScore := r.program != empty || isAdjusted || shared.Cell != "" && d.after.isAboveZero()
 
 	switch {
 	case shared.IsWithheld && haveSameSteps:
 		return "Your instructor has withheld your score." + reasonsToWithhold(first)
 	case shared.HasWithheld:
 		return "Your instructor has withheld your team's results."
-	case shared.HasLeft, r.program == empty && !isAdjusted, p.register.Book == nil && shared.Steps == nil:
+	case shared.HasLeft, !hasScore, p.register.Book == nil && shared.Steps == nil:
 		return ""
 	case shared.Cell != "":
 		return p.scoreInWords(first)
@@ -160,8 +175,8 @@ func (p *Plan) stepsOf(s *Student) []string {
 	switch {
 	case r.has(withhold):
 		return append(steps, "The result is withheld.")
-	case d.due == empty:
-		return append(steps, "There is no score.")
+	case d.due == empty: // The cell may still have a score that a person has entered.
+		return steps
 	}
 	steps = append(steps, "The result is "+r.inPoints(d.due)+".")
 	if !d.isDue() && s.hasRow {
@@ -174,12 +189,13 @@ func (p *Plan) stepsOf(s *Student) []string {
 func (p *Plan) commentFor(s *Student) string {
 	r, d := p.resultOf(s), p.decisions[s]
 	isClosed := d.reason == locked || d.reason == skipped || r.has(withhold)
-	if isClosed || d.after == empty || d.action == leave && !r.hasScore() {
+	hasScore := r.hasScore() || s.Upload != "" && d.after.isAboveZero()
+	if isClosed || d.after == empty || d.action == leave && !hasScore {
 		return ""
 	}
 
 	comment := append([]string{p.scoreInWords(s)}, p.stepsOf(s)...)
-	if r.program != empty || !r.has(set) { // After a set, nobody has to hand in a program that can be graded.
+	if r.program != empty || !p.isByHand(s.Upload) {
 		comment = append(comment, p.grades[s.Upload].Comment)
 	}
 	return sentences(comment)

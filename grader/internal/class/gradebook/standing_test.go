@@ -69,6 +69,81 @@ func TestCommentAfterASetAsksForNoProgram(t *testing.T) {
 	}
 }
 
+// A team has handed in no program. Each member has a score, and a word on whether that can be changed.
+func TestStandingOfUngradedWork(t *testing.T) {
+	const (
+		headings = "ID,Name,Status,Group,Grade,Maximum,Can be changed,Submitted,Graded\n"
+		fourteen = "Your score is 14 of 20 points. Your instructor has set or kept it."
+	)
+	class := roster(export.Moodle, fromMoodle("Red", "9"))
+
+	for name, test := range map[string]struct {
+		members     []string
+		rows, words string
+		isByHand    bool
+	}{
+		"entered":          {members: []string{"14,Yes"}, words: fourteen, isByHand: true},
+		"with a deduction": {members: []string{"14,Yes"}, rows: "Red,deduct,2,", words: fourteen, isByHand: true},
+		"locked":           {members: []string{"14,No"}, words: fourteen, isByHand: true},
+		"empty":            {members: []string{",Yes"}},
+		"empty and locked": {members: []string{",No"}},
+		"a 0":              {members: []string{"0,Yes"}},
+		"a text":           {members: []string{"EX,Yes"}},
+
+		"the same for all":     {members: []string{"14,Yes", "14,No"}, words: fourteen, isByHand: true},
+		"another for each":     {members: []string{"14,Yes", "12,Yes"}, isByHand: true},
+		"entered, and set":     {members: []string{"14,Yes", ",Yes"}, rows: "s2,set,12,", isByHand: true},
+		"entered only for one": {members: []string{"14,Yes", ",Yes"}, rows: "Red,deduct,2,"},
+		"a 0 for one":          {members: []string{"14,Yes", "0,Yes"}},
+
+		"withheld": {
+			members: []string{"14,Yes"}, rows: "Red,withhold,,", words: "Your instructor has withheld your score.",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			file := headings
+			for i, member := range test.members {
+				score, canChange, _ := strings.Cut(member, ",")
+				file += fmt.Sprintf("Participant %d,s%[1]d,,Red,%s,20.00,%s,-,-\n", i+1, score, canChange)
+			}
+
+			got := run{rows: test.rows}.fill(t, file, Options{}, class, nil).StandingOf("Red")
+			if got.Words != test.words || got.IsByHand != test.isByHand {
+				t.Errorf("got %+v", got)
+			}
+		})
+	}
+}
+
+// Each student has 20 for a program, and then hands in work without one.
+func TestCommentOnUngradedWork(t *testing.T) {
+	const byInstructor = " Your instructor has set or kept it."
+
+	m := writtenTerm(t, moodleSite)
+	m.step()
+	clear(m.earned)
+	m.enter(1, "14")
+	m.enter(2, "14")
+	m.add(termRow{id: 2, verb: "deduct", amount: 2})
+	m.enter(3, "14")
+	m.add(termRow{id: 3, verb: "set", amount: 18})
+	m.step()
+	m.delete(m.rows[1])
+	m.step()
+
+	for id, want := range map[int]string{
+		1: "Your score is 14 of 20 points." + byInstructor,
+		2: "Your score is 14 of 20 points." + byInstructor +
+			" No program was graded. Minus 2, once a program is graded. Reason: row 0.",
+		3: "Your score is 14 of 20 points." + byInstructor,
+		4: "Your score is 20 of 20 points." + byInstructor + " " + handIn,
+	} {
+		if got := m.site.comments[id]; got != want {
+			t.Errorf("s%d reads %q, want %q", id, got, want)
+		}
+	}
+}
+
 // Eve's cell has lost its set, Bob has handed in nothing, and Cem has no row.
 func TestListsThatAskForADecisionHaveTheAdjustments(t *testing.T) {
 	class := folders("eve", "cem", "dan")
@@ -88,17 +163,19 @@ func TestListsThatAskForADecisionHaveTheAdjustments(t *testing.T) {
 	}
 }
 
-// Their amounts were written for a maximum of 20.
+// Their amounts were written for a maximum of 20. The last has a tutor's score, and no program.
 func TestWhoHasLeftReadsNoScore(t *testing.T) {
 	m := writtenTerm(t, canvasSite)
 	m.rows = []termRow{{id: 1, verb: "deduct", amount: 3}, {id: 2, verb: "set", amount: 15}, {id: 3, verb: "withhold"}}
+	delete(m.earned, "s5")
+	m.enter(5, "14")
 	m.step()
-	m.site.gone = map[int]bool{1: true, 2: true, 3: true, 4: true}
+	m.site.gone = map[int]bool{1: true, 2: true, 3: true, 4: true, 5: true}
 	m.site.setMaximum(100, false)
 
 	plan := m.step()
 	const withheld = "Your instructor has withheld your score. Reason: row 0."
-	for id, want := range map[int]string{1: "", 2: "", 3: withheld, 4: ""} {
+	for id, want := range map[int]string{1: "", 2: "", 3: withheld, 4: "", 5: ""} {
 		if got := pageOf(plan, id); got != want {
 			t.Errorf("s%d reads %q, want %q", id, got, want)
 		}

@@ -274,9 +274,15 @@ func (m *term) setMaximum(c change) {
 	m.note("the maximum changes: %+v", c)
 }
 
+// handIn is the comment on an upload without a program.
+const handIn = "Hand in a folder."
+
 // plan returns what a run with a download would do. Unless late is 0, its export has only that student.
 func (m *term) plan(file savedFile, allowed Permissions, late int) *Plan {
 	grades := map[string]Grade{}
+	for id := 1; id <= siteSize; id++ {
+		grades[nameOf(id)] = Grade{Comment: handIn}
+	}
 	for name, n := range m.earned {
 		grades[name] = Grade{Points: n, Of: m.worth, HasProgram: true}
 		if m.lacksRuntime {
