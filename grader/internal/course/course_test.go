@@ -173,6 +173,20 @@ func TestRuleHasItsOwnLessonOrItsLevels(t *testing.T) {
 	}
 }
 
+func TestHintOfPublicRuleBecomesItsDescription(t *testing.T) {
+	const rule = "@points:1\nFeature: B\n  Assign one topic.\n  Hint: Begin with\n  one member." + rangeScenario
+
+	_, err := load(t, files{"1-a/b.feature": rule})
+	if err == nil || !strings.Contains(err.Error(), `delete the word "Hint:"`) {
+		t.Errorf("got %v", err)
+	}
+
+	c := mustLoad(t, files{"1-a/b.feature": strings.Replace(rule, "Hint:", "", 1)})
+	if got := c.Levels[0].Rules[0].Description; got != "Assign one topic. Begin with one member." {
+		t.Errorf("got the description %q", got)
+	}
+}
+
 // described returns a rule with one scenario that has these tags and this description.
 func described(tags, description string) string {
 	return "@points:1\nFeature: B\n" + tags + strings.Replace(rangeScenario, "alone\n", "alone\n"+description+"\n", 1)

@@ -61,7 +61,8 @@ func (l *loader) hiddenHint(feature scenario.Feature) string {
 			"move its tag and its text to a scenario that catches it")
 	case p.hint != "" && !hasTag(feature, hiddenTag):
 		l.reject(feature.File, feature.Line, "only a hidden rule has a hint of its own",
-			"move it below a Scenario line")
+			`delete the word "`+hintLabel+`" below Feature, and keep its text;`+"\n"+
+				"that is then the rule's description, which students see at this rule")
 	case p.hint != "":
 		l.checkHintEnd(feature)
 	}
