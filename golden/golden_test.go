@@ -10,10 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"github.com/sebdah/goldie/v2"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -45,10 +43,8 @@ func TestMessages(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			// Every real subscription has a zero byte, at least in its number of topics.
-			if len(content) > 0 && utf8.Valid(content) && !slices.Contains(content, 0) {
-				t.Fatalf("%s contains text, such as hex or base64, and not the bytes themselves. "+
-					"Convert hex with xxd -r -p, or base64 with base64 -d; features/README.md shows how.", file)
+			if err := steps.CheckFixture(filepath.Join("golden", file), content); err != nil {
+				t.Fatal(err)
 			}
 
 			decoded, err := decodeSubscription(content)

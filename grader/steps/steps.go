@@ -66,6 +66,14 @@ func ruleFiles(c *course.Course, features string) (fs.FS, error) {
 	return files, nil
 }
 
+// CheckFixture returns the error that the grader has for the content of a .bin file, or nil.
+func CheckFixture(file string, content []byte) error {
+	if diagnostic := course.CheckFixtureBytes(file, content); diagnostic != nil {
+		return diagnostic
+	}
+	return nil
+}
+
 // IsSystemFile reports whether a base name is that of a file which an operating system adds by itself,
 // such as macOS's ._NAME. Such a file is no part of the course.
 func IsSystemFile(name string) bool { return systemfile.Is(name) }

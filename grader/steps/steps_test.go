@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/cucumber/godog"
@@ -30,6 +31,14 @@ func TestGodogAgreesWithTheGrader(t *testing.T) {
 	}
 	if diff := cmp.Diff(byGrader, byGodog); diff != "" {
 		t.Errorf("the scenarios that fail (-grader +godog):\n%s", diff)
+	}
+}
+
+// The decoder of the test in golden/ would accept this version.
+func TestCheckFixture(t *testing.T) {
+	err := CheckFixture("a.bin", []byte("\xff\xff\x00\x00\x00\x00\xff\xff\xff\xff"))
+	if err == nil || !strings.Contains(err.Error(), "version at byte 0: version -1 is negative") {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -29,9 +29,9 @@ func (g *goldenCommand) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&g.sources.Golden, goldenFlag, "", "the `folder` of the fixtures (default: golden, beside the course)")
 }
 
-func (g *goldenCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+func (g *goldenCommand) run(_ context.Context, std cli.Streams, _ []string) error {
 	g.sources.Invocation = std.Invocation
-	descriptions, err := course.DescribeFixtures(ctx, g.sources)
+	descriptions, err := course.DescribeFixtures(g.sources)
 	if err != nil {
 		return err
 	}

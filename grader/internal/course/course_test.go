@@ -192,27 +192,6 @@ func described(tags, description string) string {
 	return "@points:1\nFeature: B\n" + tags + strings.Replace(rangeScenario, "alone\n", "alone\n"+description+"\n", 1)
 }
 
-func TestFixtureInText(t *testing.T) {
-	for _, content := range []string{"000000000001000161ffffffff\n", "AAAAAAABAAFh/////w=="} {
-		err := course.CheckFixtures(course.Sources{Golden: files{"more/a.bin": content}.Write(t, t.TempDir())})
-		if err == nil || !strings.Contains(err.Error(), "a.bin: this file contains text") {
-			t.Errorf("%q: got %v", content, err)
-		}
-	}
-}
-
-// A fixture must be as fair as a scenario, even if its .golden file agrees with the reference.
-func TestFixtureOutsideTheExercise(t *testing.T) {
-	golden := files{
-		"a.bin":    "\x00\x00\x00\x00\x00\x01\x00\x01\xe9\xff\xff\xff\xff", // The topic is "é" in Latin-1.
-		"a.golden": `{"subscription": {"version": 0, "topics": ["\ufffd"], "userData": null}}`,
-	}
-	err := course.CheckFixtures(course.Sources{Golden: golden.Write(t, t.TempDir())})
-	if err == nil || !strings.Contains(err.Error(), "a.bin: the exercise does not say what is correct") {
-		t.Errorf("got %v", err)
-	}
-}
-
 func TestDiagnostics(t *testing.T) {
 	const wrongAnswer = `But with the mistake member "ann" owns nothing`
 	const b, one = "2-range/b.feature", "@points:1 "

@@ -1,9 +1,7 @@
 package course
 
 import (
-	"context"
 	"encoding/json"
-	"errors"
 	"io/fs"
 	"path"
 	"path/filepath"
@@ -24,7 +22,7 @@ type Description struct {
 // DescribeFixtures returns a Description for each fixture whose .golden file is missing or wrong. It has the
 // fields that students decode, as the reference reads them. If a fixture is no valid subscription, the error is
 // a *scenario.InvalidFiles.
-func DescribeFixtures(ctx context.Context, from Sources) ([]Description, error) {
+func DescribeFixtures(from Sources) ([]Description, error) {
 	features, _ := from.findFeatures() // The fixtures need no scenarios.
 	golden, err := from.findGolden(features)
 	if err != nil {
@@ -40,9 +38,9 @@ func DescribeFixtures(ctx context.Context, from Sources) ([]Description, error) 
 			continue
 		}
 
-		content, err := describe(ctx, req)
+		content, err := describe(req)
 		if err != nil {
-			l.reject(path.Join(golden.name, name), 0, err.Error(), "save all of its bytes, or delete it")
+			return nil, err
 		}
 		descriptions = append(descriptions, Description{
 			File:    filepath.Join(golden.dir, expected),
@@ -62,16 +60,9 @@ func fixturesIn(golden fs.FS) []string {
 	return append(scenario.Glob(golden, "*.bin"), scenario.Glob(golden, "*/*.bin")...)
 }
 
-// describe returns the content of the .golden file for a decode request.
-func describe(ctx context.Context, req group.Request) ([]byte, error) {
-	answer, err := reference.Leader{}.Send(ctx, req)
-	if err != nil {
-		return nil, err
-	}
-	s := answer.Subscription
-	if s == nil {
-		return nil, errors.New("these bytes are not a valid subscription")
-	}
+// describe returns the content of the .golden file for a request to decode valid bytes.
+func describe(req group.Request) ([]byte, error) {
+	s := reference.Leader{}.Answer(req).Subscription
 
 	type subscription struct {
 		Version  int16    `json:"version"`

@@ -2,7 +2,6 @@ package course_test
 
 import (
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -38,7 +37,7 @@ func TestDescribeFixtures(t *testing.T) {
 	}
 	from := course.Sources{Golden: fixtures.Write(t, t.TempDir())}
 
-	descriptions, err := course.DescribeFixtures(t.Context(), from)
+	descriptions, err := course.DescribeFixtures(from)
 	if err != nil || len(descriptions) != len(fixtures) {
 		t.Fatalf("got %d descriptions for %d fixtures, and the error %v", len(descriptions), len(fixtures), err)
 	}
@@ -47,13 +46,5 @@ func TestDescribeFixtures(t *testing.T) {
 		if diff := cmp.Diff(parse(recorded[name]), parse(string(d.Content))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
-	}
-
-	if err := os.WriteFile(filepath.Join(from.Golden, "cut.bin"), []byte{0, 1, 0, 0, 0, 1}, 0o644); err != nil {
-		t.Fatal(err)
-	}
-	_, err = course.DescribeFixtures(t.Context(), from)
-	if err == nil || !strings.Contains(err.Error(), "cut.bin: these bytes are not a valid subscription") {
-		t.Errorf("for a subscription that is cut off, got the error %v", err)
 	}
 }

@@ -11,10 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"muster/grader/internal/course/scenario"
-	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -135,16 +133,8 @@ func (l *loader) readRequest(name string) (group.Request, bool) {
 		return req, false
 	}
 
-	// Every real subscription has a zero byte, at least in its number of topics, and text has none.
-	if len(metadata) > 0 && utf8.Valid(metadata) && !slices.Contains(metadata, 0) {
-		l.reject(file, 0, "this file contains text, such as hex or base64, and not the bytes themselves",
-			"convert hex with xxd -r -p, or base64 with base64 -d; features/README.md shows how")
-		return req, false
-	}
-
-	if !generate.Fair(req) {
-		l.reject(file, 0, "the exercise does not say what is correct for these bytes",
-			"delete it and its .golden file: a test needs names in UTF-8, and no length of user data below -1")
+	if diagnostic := CheckFixtureBytes(file, metadata); diagnostic != nil {
+		l.add(*diagnostic)
 		return req, false
 	}
 	return req, true
