@@ -94,6 +94,17 @@ func readPartitions(text string, room *quota) ([]int32, error) {
 	return partitions, nil
 }
 
+// readPartitionsCell is like readPartitions, for a cell of a table. Text without a number, such as a
+// dash or "none", probably stands for no partitions.
+func readPartitionsCell(cell string, room *quota) ([]int32, error) {
+	partitions, err := readPartitions(cell, room)
+	if err != nil && !strings.ContainsFunc(cell, unicode.IsDigit) {
+		return nil, misuse(fmt.Sprintf("%q is not a list of partitions", cell),
+			"for no partitions, leave the cell empty; write others like this: 0-4 7")
+	}
+	return partitions, err
+}
+
 // readTopics reads a cell such as "orders, payments", which may be empty. It returns an error for other
 // ways to write a list, whose punctuation would become a part of a name.
 func readTopics(cell string) ([]string, error) {

@@ -92,6 +92,33 @@ func TestCellOfTopics(t *testing.T) {
 	}
 }
 
+func TestCellWithoutPartitions(t *testing.T) {
+	const advice = "for no partitions, leave the cell empty"
+	const members = oneMember + "And member \"n\" subscribes to nothing\n"
+	table := func(cell string) string { return "\n| member | t |\n| m | 0-2 |\n| n | " + cell + " |\n" }
+	expected := func(cell string) string { return steps(members + assigns + "Then the assignment is" + table(cell)) }
+	before := func(cell string) string {
+		return steps(members + "And the members had these partitions before" + table(cell) + assigns + answersAll)
+	}
+
+	for _, file := range []func(string) string{expected, before} {
+		for _, cell := range []string{"-", "--", "–", "—", "−", "- -", "none", "/"} {
+			if got := diagnosticsOf(file(cell)); len(got) != 1 || !strings.HasPrefix(got[0].Advice, advice) {
+				t.Errorf("%s: got %v", cell, got)
+			}
+		}
+		mustAccept(t, file(""))
+	}
+
+	// An empty cell would repair neither of these.
+	inSentence := steps(members + assigns + `Then member "n" owns partitions - of "t"`)
+	for _, text := range []string{expected("0-"), inSentence} {
+		if got := diagnosticsOf(text); len(got) != 1 || strings.Contains(got[0].Advice, "empty") {
+			t.Errorf("%s\ngot %v", text, got)
+		}
+	}
+}
+
 func TestSecondTableOfWhatMembersHad(t *testing.T) {
 	const (
 		members = oneMember + "And member \"n\" subscribes to \"t\"\n"

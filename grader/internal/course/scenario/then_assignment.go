@@ -120,7 +120,7 @@ func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 			if _, ok := want[id][topic]; ok {
 				return nil, misuse(fmt.Sprintf("topic %q has two columns", topic), "delete one of them")
 			}
-			partitions, err := readPartitions(cell, &d.room)
+			partitions, err := readPartitionsCell(cell, &d.room)
 			if err != nil {
 				return nil, err
 			}
