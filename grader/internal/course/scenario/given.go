@@ -101,7 +101,7 @@ func (d *draft) givenSteps() []Step {
 		),
 		newStep(
 			`Given the bytes "00 00 00 00"`,
-			`the bytes "([^"]*)"`,
+			`the bytes `+quotedBytes,
 			d.bytes,
 		),
 	}

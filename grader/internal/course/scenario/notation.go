@@ -16,6 +16,9 @@ import (
 // quotedNames matches one or more names: "a", "b".
 const quotedNames = `("[^"]*"(?:, "[^"]*")*)`
 
+// quotedBytes matches the text for readHex: "0a 14". The group's name tells it from a quoted name.
+const quotedBytes = `"(?P<bytes>[^"]*)"`
+
 func splitNames(list string) []string {
 	return strings.Split(list[1:len(list)-1], `", "`)
 }

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -101,9 +102,7 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 		diagnostic.Problem, diagnostic.Advice = hasCurlyQuotes, useStraightQuotes
 	case !found:
 		diagnostic.Problem = "there is no such step: " + st.Text
-		if similar := similarStep(p.steps, st); similar != "" {
-			diagnostic.Advice = "did you mean:\n" + similar
-		}
+		diagnostic.Advice = p.suggestStep(st)
 
 	case step.argument() == noArgument && st.Argument != nil:
 		diagnostic.Problem = "this step does not use the table or text below it"
@@ -129,6 +128,18 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 	}
 	p.draft.faulty = true
 	p.rejectIn(p.draft.scenario, line, diagnostic.Problem, diagnostic.Advice)
+}
+
+// suggestStep returns the advice for an unknown step, or "" if no step resembles it.
+func (p *parser) suggestStep(unknown *godog.Step) string {
+	quoted := withQuotes(p.steps, unknown.Text)
+	if quoted != "" && p.draft.scenario.isRow() { // Pasting the step would replace the placeholders.
+		return "correct the step or its values, so that it reads:\n" + quoted
+	}
+	if step := cmp.Or(quoted, similarStep(p.steps, unknown)); step != "" {
+		return "did you mean:\n" + step
+	}
+	return ""
 }
 
 // placeholder matches a <name> that no Examples column has replaced.

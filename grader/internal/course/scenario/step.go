@@ -30,13 +30,17 @@ func Steps() []Step { return new(draft).steps() }
 // for each file took a tenth of a course's loading time.
 var patterns sync.Map
 
-func newStep(example, pattern string, function any) Step {
+func compile(pattern string) *regexp.Regexp {
 	compiled, ok := patterns.Load(pattern)
 	if !ok {
-		compiled = regexp.MustCompile("^" + pattern + "$")
+		compiled = regexp.MustCompile(pattern)
 		patterns.Store(pattern, compiled)
 	}
-	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
+	return compiled.(*regexp.Regexp)
+}
+
+func newStep(example, pattern string, function any) Step {
+	return Step{Example: example, pattern: compile("^" + pattern + "$"), function: function}
 }
 
 // newThenStep is like newStep, for a step about one answer. Such a step can also state a WrongAnswer.

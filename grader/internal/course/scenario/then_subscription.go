@@ -53,7 +53,7 @@ func (d *draft) subscriptionSteps() []Step {
 		),
 		newThenStep(
 			`Then the user data is "0a 14 00"`,
-			`the user data is "([^"]*)"`,
+			`the user data is `+quotedBytes,
 			d.userDataIs,
 		),
 	}
