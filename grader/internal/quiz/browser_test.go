@@ -4,6 +4,7 @@ package quiz
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"regexp"
 	"strings"
@@ -105,6 +106,73 @@ func TestEachSheetHasTwoPages(t *testing.T) {
 	}
 }
 
+// Whatever a student's name and id are, both pages of the sheet have their whole code.
+func TestNameLeavesRoomForTheCode(t *testing.T) {
+	ordinary := []Student{
+		{Name: "MONTGOMERY-WORDSWORTH, Maximiliana Magdalen", ID: "1234567"},
+		{Name: "MARIA DE LOS ANGELES FERNANDEZ DE LA VILLAVICENSIO", ID: "m.fernandez@students.example.edu"},
+		{Name: strings.Repeat("Wolfeschlegel", 5), ID: "1234567"},
+		{Name: strings.Repeat("山田", 20), ID: "1234567"},
+		{Name: strings.Repeat("محمد ", 12), ID: "1234567"},
+		{ID: "range-assignor-maria-fernandez-villavicensio"},
+	}
+	widest := Student{Name: "W " + strings.Repeat("W", 60), ID: strings.Repeat("W", 60)}
+
+	q := &Quiz{Syllabus: everything}
+	for _, student := range append(ordinary, widest) {
+		q.add(student, Finding{})
+	}
+	files, err := q.Save(gradertest.OpenTempDir(t, nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx := gradertest.Browser(t)
+	gradertest.Open(t, ctx, "file://"+files.Sheets, 700)
+	showAsPrinted(t, ctx)
+
+	// A range measures the text itself, which may lie outside its element.
+	const measure = `document.body.style.fontFamily = %q;
+		[...document.querySelectorAll(".page header")].map((header) => {
+			const room = header.getBoundingClientRect();
+			const [name, code] = [...header.children].map((p) => {
+				const range = document.createRange();
+				range.selectNodeContents(p);
+				return range.getBoundingClientRect();
+			});
+			const fits = (text) => text.right <= room.right + 1 && text.bottom <= room.bottom + 1;
+			return {
+				Text: header.innerText,
+				HasCode: code.left >= name.right && code.top >= room.top - 1 && fits(code),
+				BeginsName: name.top >= room.top - 1,
+				EndsName: fits(name),
+			};
+		})`
+	type header struct {
+		Text                          string
+		HasCode, BeginsName, EndsName bool
+	}
+	for _, font := range []string{"sans-serif", "DejaVu Sans"} {
+		headers := gradertest.Evaluate[[]header](t, ctx, fmt.Sprintf(measure, font))
+		if len(headers) != 2*len(q.Sheets) {
+			t.Fatalf("%d sheets have %d headers", len(q.Sheets), len(headers))
+		}
+		for page, h := range headers {
+			mayBeCut := q.Sheets[page/2].Student == widest
+			if !h.HasCode || !h.BeginsName || !h.EndsName && !mayBeCut {
+				t.Errorf("in %s, got %+v", font, h)
+			}
+		}
+	}
+}
+
+func showAsPrinted(t *testing.T, ctx context.Context) {
+	t.Helper()
+	onPaper := emulation.SetEmulatedMediaParams{Media: "print"}
+	if _, err := chromedp.Call(ctx, emulation.SetEmulatedMedia, onPaper); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // On paper, the key has each student's name, codes and answers on one page, and nothing else.
 func TestPrintedKey(t *testing.T) {
 	q := fullestQuiz()
@@ -117,10 +185,7 @@ func TestPrintedKey(t *testing.T) {
 	}
 	ctx := gradertest.Browser(t)
 	gradertest.Open(t, ctx, "file://"+files.Key, 700)
-	onPaper := emulation.SetEmulatedMediaParams{Media: "print"}
-	if _, err := chromedp.Call(ctx, emulation.SetEmulatedMedia, onPaper); err != nil {
-		t.Fatal(err)
-	}
+	showAsPrinted(t, ctx)
 
 	cards := gradertest.Evaluate[[]string](t, ctx, `[...document.querySelectorAll(".card")]
 		.filter((card) => getComputedStyle(card).breakInside == "avoid" && card.offsetHeight < 400)
