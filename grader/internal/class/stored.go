@@ -53,6 +53,40 @@ func (s Store) isExported(name string, exports []export.Roster) bool {
 	return name != "" && slices.ContainsFunc(exports, hasIt)
 }
 
+// Ungraded returns the names of the uploads in an export that no run has graded for all their students. An
+// upload that was graded, and then replaced by a later one, is not among them.
+func (s Store) Ungraded(all export.Roster) ([]string, error) {
+	history, err := s.readHistory()
+	if err != nil {
+		return nil, err
+	}
+
+	graded := history.Replaced
+	for _, u := range s.earlier.all() {
+		for _, student := range u.Students {
+			graded = append(graded, versionOf(u, student))
+		}
+	}
+
+	var names []string
+	for _, u := range all.Uploads {
+		u.Checksum = contentOf(u).sum
+		isUngraded := func(student export.Student) bool {
+			return !slices.ContainsFunc(graded, versionOf(u, student).mayHaveFilesOf)
+		}
+		if slices.ContainsFunc(u.Students, isUngraded) {
+			names = append(names, u.Name)
+		}
+	}
+	return names, nil
+}
+
+// mayHaveFilesOf reports whether a version has the student and the files of a graded one. Results of the
+// formats 1 to 3 may lack the checksum, and then only the student can be compared.
+func (v version) mayHaveFilesOf(graded version) bool {
+	return v.Student == graded.Student && (v.Checksum == graded.Checksum || graded.Checksum == "")
+}
+
 // A GradedUpload is an upload with a stored result.
 type GradedUpload struct {
 	Verdict string `json:"verdict"`

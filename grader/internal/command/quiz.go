@@ -77,8 +77,10 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	}
 	printTakenOver(std.Out, c.out, taken)
 
-	s, err := c.prepareSitting(ctx, std, store, exportPaths)
-	if err != nil {
+	// The ungraded uploads are named below the progress, and also before an error, which they may explain.
+	ungraded := &text.Screen{}
+	s, err := c.prepareSitting(ctx, std, store, exportPaths, ungraded)
+	if err := errors.Join(ungraded.Print(std.Out), err); err != nil {
 		return err
 	}
 	failure, earlier := s.MachineError(), s.Files(dir).Sheets
@@ -92,9 +94,10 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	return errors.Join(printQuiz(std.Out, s, files), failure)
 }
 
-// prepareSitting returns the sitting with all its sheets.
+// prepareSitting returns the sitting with all its sheets. It writes to ungraded which uploads of the exports
+// have not been graded.
 func (c *quizCommand) prepareSitting(
-	ctx context.Context, std cli.Streams, store *class.Store, exportPaths []string,
+	ctx context.Context, std cli.Streams, store *class.Store, exportPaths []string, ungraded *text.Screen,
 ) (*quiz.Sitting, error) {
 	loaded, err := c.load(std.Invocation, exportPaths...)
 	if err != nil {
@@ -121,6 +124,12 @@ func (c *quizCommand) prepareSitting(
 		}
 		defer e.Close()
 		exports, all.Uploads = append(exports, e.Roster), append(all.Uploads, e.Uploads...)
+
+		names, err := store.Ungraded(e.Roster)
+		if err != nil {
+			return nil, err
+		}
+		listUngraded(ungraded, path, names)
 	}
 
 	s, err := quiz.NewSitting(q, store, exports, c.student)
@@ -139,6 +148,21 @@ func (c *quizCommand) prepareSitting(
 		return nil, errors.New("stopped; no sheet and no key has changed")
 	}
 	return s, nil
+}
+
+// listUngraded names all ungraded uploads of an export. The advice comes last, since the list may be long.
+func listUngraded(screen *text.Screen, exportPath string, names []string) {
+	if names == nil {
+		return
+	}
+
+	exportPath = text.EscapeLine(exportPath)
+	screen.Wrap("", "These uploads in "+exportPath+" have not been graded:")
+	for _, name := range names {
+		screen.Wrap("  ", name)
+	}
+	screen.Wrap("", "The quiz leaves them out. Run class on "+exportPath+" first, and then repeat this command.")
+	screen.Gap()
 }
 
 func (p *classProgress) showFinding(name string, f quiz.Finding) {
