@@ -26,6 +26,9 @@ type decision struct {
 	// conversion is what a new maximum alone makes of before, if the cell is written.
 	conversion value
 
+	// original is after as a person has entered it, if a new maximum has converted it under a set.
+	original base
+
 	// due is what the adjustments make of base, which is the program's score or a higher one that is kept.
 	// The cell gets it unless the reason is against that.
 	base, due value
@@ -57,7 +60,7 @@ const (
 //   - Deleting an adjustment undoes it. But once a download has shown Muster's score in the place of a
 //     platform's 0, that 0 does not replace a program's points.
 //   - A mistaken run raises nobody: a regrade keeps only a score that has changed the cell, as a download shows.
-//   - A new maximum neither rewards nor punishes; see base.factorTo.
+//   - A new maximum neither rewards nor punishes; see base.factorTo. Undoing it lowers nobody.
 //   - A new download and an import end at the score that is due, or else the reason says why not.
 //
 // It finds the entry that the cell stands for now, and the next one that follows from the result. Say that a
@@ -157,6 +160,9 @@ func (d *decision) write(from, to entry, r result) {
 	}
 
 	d.action, d.after, d.conversion = write, to.Value, from.conversion(r, to.Value)
+	if original := to.EnteredPast.Original; !to.isMusters(r) && original.Score != to.Value {
+		d.original = original
+	}
 	d.history = d.history.withLatest(from).withLatest(to)
 }
 
@@ -177,10 +183,17 @@ func (d *decision) stay(from, to entry, r result) {
 // baseFor returns the score to which the adjustments are applied. A regrade lowers it only if that is allowed.
 func (e entry) baseFor(r result, p Permissions) base {
 	earlier := e.base.on(r)
-	if r.program == empty || r.program.isBelow(earlier.Score) && !p.Lower && !p.Overwrite {
+	earned := base{Score: r.program, Maximum: r.Maximum, Points: r.points}
+	switch {
+	case r.program == empty:
+		return earlier
+	case p.Lower || p.Overwrite:
+		return earned
+	case r.program.isBelow(earlier.Score):
 		return earlier
 	}
-	return base{Score: r.program, Maximum: r.Maximum, Points: r.points}
+	earned.Former = earlier.Former
+	return earned
 }
 
 // follow returns the entry that is to take the place of e.
@@ -197,8 +210,11 @@ func (e entry) follow(r result, p Permissions) entry {
 	case isWaived, p.Overwrite && e.Value != empty:
 		return entry{Value: e.Value, base: e.base}
 	case !e.isMusters(r):
-		earlier.Score = empty
-		return entry{Value: e.Entered, base: earlier, Owner: e.Owner, Entered: e.Entered, UsedSets: e.UsedSets}
+		earlier.Score, earlier.Former = empty, nil
+		return entry{
+			Value: e.Entered, base: earlier, Owner: e.Owner,
+			Entered: e.Entered, EnteredPast: e.EnteredPast, UsedSets: e.UsedSets,
+		}
 	}
 	return e
 }

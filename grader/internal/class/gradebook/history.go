@@ -22,6 +22,9 @@ type History struct {
 	Column string `json:"column"`
 	Scale  Scale  `json:"scale"`
 
+	// Points is what the course was worth in the last run with a gradebook.
+	Points int `json:"points,omitempty"`
+
 	// Platform is the one whose form the gradebook has; see Book.form.
 	Platform export.Platform `json:"platform,omitempty"`
 
@@ -141,6 +144,15 @@ func identify(heading string) string {
 		return strings.TrimSpace(number)
 	}
 	return text.Fold(heading)
+}
+
+// withEach returns h with a change to all entries of all rows.
+func (h History) withEach(change func(rowHistory, *entry)) History {
+	h.Rows = maps.Clone(h.Rows)
+	for key, row := range h.Rows {
+		h.Rows[key] = row.withEach(func(e *entry) { change(row, e) })
+	}
+	return h
 }
 
 // withImports returns h with what the cells of a download show about the files to import. A file counts

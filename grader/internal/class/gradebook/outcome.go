@@ -154,6 +154,9 @@ func (a *accountant) aboutCell(s *Student, d decision) Remark {
 		return s.remark(change + " (the new maximum alone gives " + scale.format(d.conversion) + ")")
 	case d.action == write && d.isMusters:
 		return s.remark(change)
+	case d.original.Score != empty:
+		original := scale.format(d.original.Score) + " of " + scale.format(plain(d.original.Maximum))
+		return s.remark(change + " (converted from " + original + "; " + a.whatIsDue(s, d) + ")")
 	case d.action == write:
 		return s.remark(change + " (" + a.whatIsDue(s, d) + ")")
 	case d.isMusters:

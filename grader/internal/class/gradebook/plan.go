@@ -139,7 +139,7 @@ func (p *Plan) fill(now time.Time) {
 	r, b := p.register, p.register.Book
 	h := p.History.withDownload(b.download)
 	h.Column, h.Scale, h.Platform, h.ShownDecimals = b.assignment(), b.scale, b.form(), r.shownDecimals()
-	h.Students, h.Left = nil, nil
+	h.Points, h.Students, h.Left = r.Points, nil, nil
 	if h.Rows == nil {
 		h.Rows = map[string]rowHistory{}
 	}

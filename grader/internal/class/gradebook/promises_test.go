@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"pgregory.net/rapid"
 )
 
 // These are the checks of a random term; see TestRandomTerms.
@@ -258,6 +260,41 @@ func (m *term) checkMaximum() {
 		case old.site.cell(id) == old.program(id) && c.worth == old.worth && m.site.cell(id) != m.program(id):
 			m.t.Fatalf("s%d has %v by rounding alone", id, got)
 		}
+	}
+}
+
+// checkReturn checks that nobody loses by changes of the maximum and the course that are undone, whatever
+// the programs earn meanwhile. That also holds for the scores that come back when the rows are deleted.
+func (m *term) checkReturn() {
+	unchanged := m.fork()
+	before := unchanged.settle()
+
+	m = unchanged.fork()
+	rescales := m.site.isMoodle() && m.chance("the site rescales")
+	for range rapid.IntRange(1, 3).Draw(m.random, "changes") {
+		c := m.randomMaximum()
+		if c.rescales = rescales; m.chance("the maximum stays") {
+			c.maximum = m.site.maximum
+		}
+		m.setMaximum(c)
+		m.regrade()
+		if m.run(Permissions{}); m.chance("import") {
+			m.upload(0)
+		}
+	}
+	m.setMaximum(change{maximum: unchanged.site.maximum, worth: unchanged.worth, rescales: rescales})
+	m.rows, m.earned = unchanged.rows, unchanged.earned
+
+	for range 2 {
+		unchanged.settle()
+		m.settle()
+		for _, id := range m.present() {
+			isMusters := before.StandingOf(nameOf(id)).Tags == nil
+			if isMusters && hundredths(m.site.scores[id]) < hundredths(unchanged.site.scores[id]) {
+				m.t.Fatalf("s%d has %s in place of %s", id, m.site.cell(id), unchanged.site.cell(id))
+			}
+		}
+		m.rows, unchanged.rows = nil, nil
 	}
 }
 

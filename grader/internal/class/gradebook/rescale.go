@@ -23,15 +23,25 @@ type base struct {
 
 	// IsOutgrown is true if the course has grown since, while the maximum has stayed.
 	IsOutgrown bool `json:"outgrown,omitempty"`
+
+	// Former has the bases that the score has had on other maximums and courses.
+	Former formerBases `json:"former,omitempty"`
 }
 
-// on returns b on the scale of a result.
+// on returns b on the scale of a result. If it has been there before, it is at least what it was then.
 func (b base) on(r result) base {
+	next := b
 	if b.Maximum == r.Maximum {
-		b.IsOutgrown = b.growthTo(r) > 1
-		return b
+		next.IsOutgrown = b.growthTo(r) > 1
+	} else {
+		next = base{Score: b.Score.times(b.factorTo(r), r.program), Maximum: r.Maximum, Points: r.points}
 	}
-	return base{Score: b.Score.times(b.factorTo(r), r.program), Maximum: r.Maximum, Points: r.points}
+
+	if former, ok := b.Former.above(next.Score, r); ok {
+		next = former
+	}
+	next.Former = b.Former
+	return next
 }
 
 // factorTo returns the factor that converts b to the maximum of a result. The score keeps its share of the maximum:
@@ -84,14 +94,21 @@ func roundingAt(factor float64) float64 { return (factor + 1) * math.Pow10(-deci
 
 // historyOnScale returns the History as it is on the scale of this run. cells is keyed by Student.Key.
 func (r *Register) historyOnScale(cells map[string]shownCell) History {
-	h, factor := r.History, r.factor()
-	switch {
-	case factor == 1:
-		return h
-	case h.isRescaled(factor, cells):
-		return h.rescaled(factor, cells)
+	last := result{Scale: r.History.Scale, points: r.History.Points}
+	now := result{Scale: r.scale, points: r.Points}
+	if last.scaleKey() == now.scaleKey() {
+		return r.History
 	}
-	return h.withEnteredOn(result{Scale: r.scale, points: r.Points}, cells)
+
+	h := r.History.withFormer(last)
+	switch factor := r.factor(); {
+	case factor == 1:
+	case h.isRescaled(factor, cells):
+		h = h.rescaled(factor, cells)
+	default:
+		h = h.withEnteredOn(last, now, cells)
+	}
+	return h.withReturned(last, now)
 }
 
 // factor returns the ratio of the gradebook's maximum to that of the last run. It is 1 in a first run.
@@ -100,19 +117,18 @@ func (r *Register) factor() float64 {
 }
 
 // withEnteredOn returns h after a new maximum that has left Muster's scores as they were. What a person has entered
-// is converted to the scale of a result if it lies under another value. If it has been converted in its cell, it is
+// is converted to the new scale if it lies under another value. If it has been converted in its cell, it is
 // still the same score, which a set that is not imported yet replaces.
-func (h History) withEnteredOn(r result, cells map[string]shownCell) History {
+func (h History) withEnteredOn(last, now result, cells map[string]shownCell) History {
 	h.Rows = maps.Clone(h.Rows)
 	for key, row := range h.Rows {
 		c := cells[key]
 		h.Rows[key] = row.withEach(func(e *entry) {
-			converted := e.Value.times(r.Maximum/h.Scale.Maximum, c.value)
+			converted := e.Value.times(now.Maximum/last.Maximum, c.value)
 			switch {
 			case e.Owner != person:
-			case e.Value == empty || row.hasGiven(*e):
-				entered := base{Score: e.Entered, Maximum: h.Scale.Maximum, Points: e.Points, IsOutgrown: e.IsOutgrown}
-				e.Entered, e.Points, e.IsOutgrown = entered.on(r).Score, r.points, false
+			case row.hidesEntered(*e):
+				e.Entered, e.Points, e.IsOutgrown = e.enteredBase(last).on(now).Score, now.points, false
 			case c.shows(converted):
 				e.Value, e.Entered = converted, converted
 			}

@@ -68,6 +68,9 @@ type entry struct {
 	Owner   owner `json:"owner,omitempty"`
 	Entered value `json:"entered,omitempty"`
 
+	// EnteredPast is zero until the maximum or the course changes, and unless a person owns the cell.
+	EnteredPast enteredPast `json:"enteredPast,omitzero"`
+
 	// HasReplacedZero is true if a download has shown a score of Muster's in the place of the platform's 0.
 	HasReplacedZero bool `json:"replacedZero,omitempty"`
 
@@ -90,6 +93,9 @@ func (e entry) isScore() bool { return e.Value != empty && e.Value != e.Entered 
 func (h rowHistory) hasGiven(e entry) bool {
 	return e.isScore() || e.Value != empty && e.Value == h.Last && h.Sets.exceeds(e.UsedSets)
 }
+
+// hidesEntered reports whether what has been entered lies under another value, where no person can reach it.
+func (h rowHistory) hidesEntered(e entry) bool { return e.Value == empty || h.hasGiven(e) }
 
 // given returns those of some entries whose values Muster has given.
 func (h rowHistory) given(entries []entry) []entry {

@@ -116,6 +116,7 @@ func (m *term) play(random *rapid.T) {
 		"check a bonus": m.checkBonus, "check undoing": m.checkUndo, "check the result": m.checkResult,
 		"check skipping": m.checkSkipped, "check a mistaken run": m.checkMistakenRun,
 		"check a maximum": m.checkMaximum, "check the offers": m.checkOffers, "check the pages": m.checkPages,
+		"check a return": m.checkReturn,
 	} {
 		actions[name] = func(*rapid.T) { step() }
 	}

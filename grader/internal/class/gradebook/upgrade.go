@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -102,9 +103,11 @@ func ConvertHistory(results OldResults) (History, error) {
 	return h.withFile(pending), nil
 }
 
-// Upgraded returns h with what the histories of Muster 7.0.0 and earlier lack. points is what the course was
+// Upgraded returns h with what the histories of Muster 7.2.0 and earlier lack. points is what the course was
 // worth in their last run, or 0. file is the content of that run's file to import, or nil.
 func (h History) Upgraded(points int, file []byte) History {
+	h.Points = cmp.Or(h.Points, points)
+
 	if t, err := parseTable(file, "", nil); err == nil && h.Platform == "" && t.pointsPossible() != nil {
 		h.Platform = export.Canvas
 	}
