@@ -415,7 +415,9 @@ func (p *Problem) describeSymptom(req group.Request, says string, wrong countere
 		return
 	}
 	p.Hint = "The smallest id gets the range that starts at 0, and the longer ranges come first."
-	if slices.ContainsFunc(wrong, swapsRanges) { // Java's HashMap does that, since its order never changes.
+
+	// Ids from a Java HashMap cause this symptom too, since their wrong order is the same in every run.
+	if slices.ContainsFunc(wrong, swapsRanges) {
 		p.Hint += " Ids that come out of a map or set can be in any order."
 	}
 }

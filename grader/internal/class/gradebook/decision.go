@@ -60,7 +60,8 @@ const (
 //   - Deleting an adjustment undoes it. But once a download has shown Muster's score in the place of a
 //     platform's 0, that 0 does not replace a program's points.
 //   - A mistaken run raises nobody: a regrade keeps only a score that has changed the cell, as a download shows.
-//   - A new maximum neither rewards nor punishes; see base.factorTo. Undoing it lowers nobody.
+//   - A new maximum neither rewards nor punishes; see base.factorTo.
+//   - If the maximum and the course both return, nobody has less than then, unless a run was allowed to lower.
 //   - A new download and an import end at the score that is due, or else the reason says why not.
 //
 // It finds the entry that the cell stands for now, and the next one that follows from the result. Say that a
@@ -181,6 +182,7 @@ func (d *decision) stay(from, to entry, r result) {
 }
 
 // baseFor returns the score to which the adjustments are applied. A regrade lowers it only if that is allowed.
+// A run that may lower it also forgets what it was on other scales.
 func (e entry) baseFor(r result, p Permissions) base {
 	earlier := e.base.on(r)
 	earned := base{Score: r.program, Maximum: r.Maximum, Points: r.points}

@@ -39,7 +39,8 @@ type enteredPast struct {
 	Original base `json:"original,omitzero"`
 
 	// Points is the course for which the score stands, if it has come back from Former since the
-	// maximum last changed. Otherwise it is 0, and the entry's base has that course.
+	// maximum last changed. Otherwise it is 0, and the entry's base has that course. The base cannot hold
+	// both, since follow replaces its course when it converts Muster's score.
 	Points int `json:"points,omitempty"`
 }
 
@@ -53,7 +54,7 @@ func (e entry) enteredBase(last result) base {
 
 // withFormer returns h with a note in each entry of what its score is on the scale of the last run.
 func (h History) withFormer(last result) History {
-	return h.withEach(func(row rowHistory, e *entry) {
+	return h.withEach(func(key string, e *entry) {
 		if e.Owner != person {
 			if e.Score != empty && e.Maximum == last.Maximum {
 				e.Former = e.Former.with(last, e.on(last))
@@ -64,7 +65,7 @@ func (h History) withFormer(last result) History {
 		past, entered := &e.EnteredPast, e.enteredBase(last)
 		past.Former = past.Former.with(last, entered)
 		switch {
-		case !row.hidesEntered(*e):
+		case !h.Rows[key].hidesEntered(*e):
 			past.Original = base{}
 		case past.Original.Score == empty:
 			past.Original = base{Score: entered.Score, Maximum: entered.Maximum}
@@ -75,11 +76,11 @@ func (h History) withFormer(last result) History {
 // withReturned returns h after a change of the scale. A person's score that lies under another value is
 // then at least what it has been on the new scale. base.on does the same for Muster's scores.
 func (h History) withReturned(last, now result) History {
-	return h.withEach(func(row rowHistory, e *entry) {
+	return h.withEach(func(key string, e *entry) {
 		if now.Maximum != last.Maximum {
 			e.EnteredPast.Points = 0
 		}
-		if former, ok := e.EnteredPast.Former.above(e.Entered, now); ok && row.hidesEntered(*e) {
+		if former, ok := e.EnteredPast.Former.above(e.Entered, now); ok && h.Rows[key].hidesEntered(*e) {
 			e.Entered, e.EnteredPast.Points = former.Score, former.Points
 		}
 	})

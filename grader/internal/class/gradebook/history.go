@@ -147,10 +147,10 @@ func identify(heading string) string {
 }
 
 // withEach returns h with a change to all entries of all rows.
-func (h History) withEach(change func(rowHistory, *entry)) History {
+func (h History) withEach(change func(key string, e *entry)) History {
 	h.Rows = maps.Clone(h.Rows)
 	for key, row := range h.Rows {
-		h.Rows[key] = row.withEach(func(e *entry) { change(row, e) })
+		h.Rows[key] = row.withEach(func(e *entry) { change(key, e) })
 	}
 	return h
 }

@@ -120,22 +120,18 @@ func (r *Register) factor() float64 {
 // is converted to the new scale if it lies under another value. If it has been converted in its cell, it is
 // still the same score, which a set that is not imported yet replaces.
 func (h History) withEnteredOn(last, now result, cells map[string]shownCell) History {
-	h.Rows = maps.Clone(h.Rows)
-	for key, row := range h.Rows {
+	return h.withEach(func(key string, e *entry) {
 		c := cells[key]
-		h.Rows[key] = row.withEach(func(e *entry) {
-			converted := e.Value.times(now.Maximum/last.Maximum, c.value)
-			switch {
-			case e.Owner != person:
-			case row.hidesEntered(*e):
-				e.Entered, e.Points, e.IsOutgrown = e.enteredBase(last).on(now).Score, now.points, false
-			case c.shows(converted):
-				e.Value, e.Entered = converted, converted
-			}
-			e.valueMaximum = e.Maximum
-		})
-	}
-	return h
+		converted := e.Value.times(now.Maximum/last.Maximum, c.value)
+		switch {
+		case e.Owner != person:
+		case h.Rows[key].hidesEntered(*e):
+			e.Entered, e.Points, e.IsOutgrown = e.enteredBase(last).on(now).Score, now.points, false
+		case c.shows(converted):
+			e.Value, e.Entered = converted, converted
+		}
+		e.valueMaximum = e.Maximum
+	})
 }
 
 // rescaled returns h after the platform has multiplied its scores by a factor.
