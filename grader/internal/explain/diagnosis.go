@@ -352,7 +352,7 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 
 	if d.ID == mistake.Unknown {
 		if says := symptom.Describe(c); says != "" {
-			p.describeSymptom(c.Request, says, d.cases)
+			p.describeSymptom(c.Request, says)
 		}
 	}
 	if fault := c.Got.Fault; fault != nil {
@@ -396,8 +396,8 @@ func (p *Part) mayTrustFalseLength(c *counterexample.Case) bool {
 }
 
 // describeSymptom sets Title and Observed for a problem that matches no known mistake. says is
-// a clause from symptom.Describe, such as "you refuse valid bytes". wrong has all cases of the problem.
-func (p *Problem) describeSymptom(req group.Request, says string, wrong counterexample.Cases) {
+// a clause from symptom.Describe, such as "you refuse valid bytes".
+func (p *Problem) describeSymptom(req group.Request, says string) {
 	input := "group"
 	if req.Op == group.Decode {
 		input = "subscription"
@@ -407,26 +407,13 @@ func (p *Problem) describeSymptom(req group.Request, says string, wrong countere
 	p.Title = "For at least one " + input + ", " + says
 	p.Observed = says
 
-	// A faulty comparator causes this symptom, but so do a remainder that goes to the wrong members, and
-	// partitions that are handed out from the last. So the hint states the rule, and blames no sort. Static
-	// members are not sorted by their ids.
+	// A faulty comparator or a HashMap causes this symptom, but so do a remainder that goes to the wrong
+	// members, and partitions that are handed out from the last. So the hint states the rule, and blames no
+	// sort. Static members are not sorted by their ids.
 	isStatic := func(m group.Member) bool { return m.InstanceID != nil }
-	if says != symptom.WrongOrder || slices.ContainsFunc(req.Members, isStatic) {
-		return
+	if says == symptom.WrongOrder && !slices.ContainsFunc(req.Members, isStatic) {
+		p.Hint = "The smallest id gets the range that starts at 0, and the longer ranges come first."
 	}
-	p.Hint = "The smallest id gets the range that starts at 0, and the longer ranges come first."
-
-	// Ids from a Java HashMap cause this symptom too, since their wrong order is the same in every run.
-	if slices.ContainsFunc(wrong, swapsRanges) {
-		p.Hint += " Ids that come out of a map or set can be in any order."
-	}
-}
-
-// swapsRanges reports whether the correct ranges go to the wrong members, although none of them is empty.
-// A misplaced remainder cannot cause that, since it would change the ranges.
-func swapsRanges(c *counterexample.Case) bool {
-	topics, members := c.Request.Topics, c.Request.Members
-	return len(topics) == 1 && int(topics[0].Partitions) >= len(members) && symptom.Describe(c) == symptom.WrongOrder
 }
 
 // describeFault replaces the problem's title with a more specific one if the program exited too early

@@ -144,7 +144,7 @@ globalThis.muster$ = {
     return value;
   },
   yields(file, line, variables, value) {
-    record("ended", file, line, describe(variables));
+    record("ended", file, line, [`yields=${cut(show(value))}`, ...describe(variables)]);
     return value;
   },
   returns(file, line, value) {

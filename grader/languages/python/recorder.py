@@ -156,7 +156,7 @@ class Recorder:
 
     @staticmethod
     def yields(file: str, line: int, paths: "list[str]", value: object) -> object:
-        record("ended", file, line, *describe(paths))
+        record("ended", file, line, "yields=" + cut(show(value)), *describe(paths))
         return value
 
     @staticmethod

@@ -59,7 +59,7 @@ var decoderMistakes = []Mistake{
 		Ops:   inDecode,
 		Title: "You read a byte inside a number with a sign",
 		What:  "Only the first byte of a number has a sign. In the others, 80 to ff mean 128 to 255.",
-		Hint:  "Write (b & 0xff) for each of those bytes, before you combine them.",
+		Hint:  "Take those bytes without a sign, as (b & 0xff) does in Java, before you combine them.",
 	},
 	{
 		ID:    "wrong-length-width",

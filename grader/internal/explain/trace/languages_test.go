@@ -232,6 +232,15 @@ def decode_subscription(b): » b=[00 01]
     return double(table[read(b)]), [], None » returns (0, [], None)
 `,
 
+		"a generator": `def shares(n): » n=5
+    for m in (2, 3): » m=2 | 3
+        yield n // m » yields=2 | 1
+
+def decode_subscription(b): » b=[00 01]
+    total = sum(shares(5)) » total=3
+    return 0, [], None » returns (0, [], None)
+`,
+
 		"enum": `import enum
 
 Size = enum.Enum("Size", "SHORT LONG") »
@@ -385,6 +394,18 @@ exports.decodeSubscription = () => { » ran
   const odd = [next(), next()].filter((x) => x % 2); » odd=[1]
   const version = by.sum(0, odd[0]) - 1; » version=0
   return { version, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+
+		"a generator": `function* doubles(all) { » all=[1, 2]
+  for (const n of all) { » n=1 | 2
+    yield 2 * n; » yields=2 | 4
+  } »
+} »
+
+exports.decodeSubscription = () => { » ran
+  const all = [...doubles([1, 2])]; » all=[2, 4]
+  return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
 }; »
 `,
 
