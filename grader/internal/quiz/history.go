@@ -71,7 +71,7 @@ func (s source) follow(call trace.Call) map[text.Place]*history {
 	var stack []frame
 	var previous text.Place
 	for _, e := range call.Events {
-		function := s.functionOf(e)
+		function := s.functionOf(e, stack)
 		if i := slices.IndexFunc(stack, func(f frame) bool { return f.function == function }); i >= 0 {
 			stack = stack[:i+1]
 		} else {
@@ -104,11 +104,15 @@ func (s source) follow(call trace.Call) map[text.Place]*history {
 }
 
 // functionOf returns the first line of the innermost function that an event belongs to, or the zero Place. On the line
-// on which a function begins, a statement belongs to the function around that one, if there is one.
-func (s source) functionOf(e trace.Event) text.Place {
+// on which a function begins, a statement belongs to the function around that one, if there is one. But if another
+// line has called the function, the statement is its body, as in "const twice = (n) => 2 * n".
+func (s source) functionOf(e trace.Event, stack []frame) text.Place {
 	_, beginsFunction := s.Functions[e.Place]
 	around := s.functionAround(e.Place)
-	if beginsFunction && (e.Kind == recorder.Entered || !around.IsKnown()) {
+
+	i := slices.IndexFunc(stack, func(f frame) bool { return f.function == e.Place })
+	isCalledFromElsewhere := i > 0 && stack[i-1].current != e.Place
+	if beginsFunction && (e.Kind == recorder.Entered || !around.IsKnown() || isCalledFromElsewhere) {
 		return e.Place
 	}
 	return around

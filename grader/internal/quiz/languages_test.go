@@ -74,6 +74,27 @@ module.exports = { assignRange };
 `)
 }
 
+// A call of a function on one line does not end the callback around it, and a comparator stays out of sight.
+func TestFactsBesideArrowFunctions(t *testing.T) {
+	checkFacts(t, "assign.js", `function weight(t) {
+  const w = t.partitions * 2;
+  return w;
+}
+
+function assignRange(topics, members) {
+  const half = (t) => Math.floor(t.partitions / 2);
+  const bySize = (a, b) => weight(a) - weight(b);
+  topics.toSorted(bySize);
+  topics.forEach((t) => {
+    const n = half(t); // FACTS n 3 1
+    const rest = t.partitions - n; // FACTS rest 4 2
+  });
+  return {};
+}
+module.exports = { assignRange };
+`)
+}
+
 func TestFactsInJava(t *testing.T) {
 	checkFacts(t, "Assign.java", `import java.util.*;
 

@@ -38,10 +38,10 @@ func (p *Program) importAdvice(message string, importer text.Place) string {
 		return why
 	}
 
-	files := p.filesWithin(module)
+	within, elsewhere := p.filesFor(module)
 	shown := func(file string) string { return text.EscapeLine(p.path(file)) }
 	isImporter := func(file string) bool { return file == importer.File }
-	switch meant := slices.DeleteFunc(p.filesMeantBy(module, files), isImporter); {
+	switch meant := slices.DeleteFunc(p.filesMeantBy(module, within), isImporter); {
 	case len(meant) == 1:
 		return "You have a file " + shown(meant[0]) + ". " + p.howToImport(meant[0], importer)
 	case len(meant) > 1:
@@ -55,8 +55,11 @@ func (p *Program) importAdvice(message string, importer text.Place) string {
 			return distance <= (len(name)+1)/typoEvery
 		})
 	}
-	for _, file := range files {
+	for _, file := range slices.Concat(within, elsewhere) {
 		names := strings.Split(strings.TrimSuffix(file, path.Ext(file)), "/")
+		if len(parts) > 1 && len(names) > 1 && names[0] == parts[0] {
+			names = names[1:] // The folder is spelt correctly, so its name says nothing about the file.
+		}
 		switch {
 		case slices.Contains(names, parts[len(parts)-1]):
 			return "You have a file " + shown(file) + ". " + checkThePath
@@ -72,16 +75,26 @@ func (p *Program) importAdvice(message string, importer text.Place) string {
 		"Only the standard library and your own files can be imported, even if more is installed."
 }
 
-// filesWithin returns the names of those p.Files among which to look for a module. Python reports a dotted
-// name only if it has found the first part. So "json.decode" lies in json, and is not the student's decode.py.
-func (p *Program) filesWithin(module string) []string {
+// filesFor returns the names of those p.Files among which to look for a module. Python reports a dotted name
+// only if it has found the first part, so the files within that part come apart from the others. If it is not
+// the student's, there are none: "json.decode" does not mean decode.py.
+func (p *Program) filesFor(module string) (within, elsewhere []string) {
 	first, _, isDotted := strings.Cut(module, ".")
 	if p.Language != submission.Python || !isDotted {
-		return p.Files.Names()
+		return p.Files.Names(), nil
 	}
-	return slices.DeleteFunc(p.Files.Names(), func(file string) bool {
-		return file != first+".py" && !strings.HasPrefix(file, first+"/")
-	})
+
+	for _, file := range p.Files.Names() {
+		if file == first+".py" || strings.HasPrefix(file, first+"/") {
+			within = append(within, file)
+		} else {
+			elsewhere = append(elsewhere, file)
+		}
+	}
+	if within == nil {
+		return nil, nil
+	}
+	return within, elsewhere
 }
 
 // filesMeantBy returns those files that have the name of a module, in whatever folder. A path into a
