@@ -231,7 +231,7 @@ func TestCourseRewordsABuiltInMistake(t *testing.T) {
 		var out strings.Builder
 		err := write(&out, r)
 		has := func(words string) bool { return strings.Contains(out.String(), words) }
-		if err != nil || !has(title) || !has(hint) || has("reverse order") || has("smallest id") {
+		if err != nil || !has(title) || !has(hint) || has("the largest id") || has("smallest id") {
 			t.Errorf("%s, with error %v:\n%.2000s", name, err, &out)
 		}
 	}
