@@ -22,7 +22,7 @@ Feature: User data
 
   @mistake:unsigned-lengths @mistake:null-user-data-as-empty @mistake:null-user-data-refused
   Scenario: A length of -1 means null
-    As an unsigned number, ff ff ff ff would be a length of more than four billion bytes.
+    The length ff ff ff ff is -1. The result still has the version and the topics, with null user data.
 
     Given the bytes
       """
