@@ -47,7 +47,7 @@ type Mistake struct {
 	// What states the requirement that the program breaks, in two lines at most.
 	What string
 
-	// Hint says in one line what to change. It is empty if that is not known.
+	// Hint says in one line what to change, or where to look. It is empty if that is not known.
 	Hint string
 
 	// Example is a question that prompts the student to write an example that catches the mistake.
