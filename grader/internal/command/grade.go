@@ -6,9 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -42,22 +40,19 @@ func defineGrade() cli.Command {
 	}
 }
 
-// gradeCommand grades one submission.
+// gradeCommand grades one submission. What only --untrusted and a class's job need is in grade_untrusted.go.
 type gradeCommand struct {
 	settings
 	outputs
-	best      bool
-	untrusted bool
-	trust     trust
+	untrustedWork
+	best bool
 }
 
 func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
 	g.outputs.addFlags(f)
 	f.BoolVar(&g.best, "best", false, "try all starter folders as a class does, instead of taking the newest")
-	f.BoolVar(&g.untrusted, untrustedFlag, false,
-		"grade as class does: only source code, in a sandbox that hides the course, and with a secret seed")
-	g.trust.addFlags(f)
+	g.untrustedWork.addFlags(f)
 }
 
 // softMemoryLimit is the size in bytes, as in GOMEMLIMIT, near which the grader collects its own garbage
@@ -71,100 +66,76 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		debug.SetMemoryLimit(softMemoryLimit)
 	}
 
-	std.Invocation.Untrusted = g.untrusted
+	std.Invocation = g.forSuggestions(std.Invocation)
 	if err := g.checkNames(std.Invocation); err != nil {
 		return err
 	}
-
-	// The seed may be secret, and other people may read this output, so omit --seed from suggested
-	// commands.
-	if g.disclose != report.Full {
-		isSeed := func(flag string) bool { return strings.HasPrefix(flag, "--"+seedFlag+"=") }
-		std.Invocation.Flags = slices.DeleteFunc(std.Invocation.Flags, isSeed)
-	}
-
-	if g.untrusted {
-		for _, file := range g.files {
-			// report.Save also uses the cleaned folder, which differs if the name has "..".
-			if err := cmp.Or(unlinkOutput(*file), unlinkOutput(filepath.Dir(*file)+"/")); err != nil {
-				return err
-			}
-		}
+	ctx, err := g.beginUntrusted(ctx)
+	if err != nil {
+		return err
 	}
 	if g.takesStandardOutput() {
 		std.Out = std.Err
 	}
-	ctx, job, err := class.ReceiveJob(ctx)
-	if err != nil {
-		return err
-	}
-	r, err := g.gradeJob(ctx, std, job)
-	if _, ok := errors.AsType[*scenario.InvalidFiles](err); ok && g.disclose != report.Full {
-		err = errors.New("the course has an error, which --disclose keeps out of this log, since it may show " +
-			"a hidden scenario. The instructor can see it with the command check")
-	}
 
-	// Write the output files even if there is no score, so that a platform does not pick up the
-	// result of an earlier run.
+	r, err := g.gradeProgram(ctx, std)
+	err = g.disclosedError(err)
 	switch {
-	case r == nil && job != nil && ctx.Err() != nil: // The class has ended, and has removed their folder.
-		return err
-	case r == nil && errors.Is(err, cli.ErrWrong): // findFolder has welcomed a student without a folder.
-		r = report.New(".")
-		r.Next = text.Capitalize(submission.ErrNotBegun.Error()) + "."
-		return cmp.Or(g.save(g.stamp(r)), err)
 	case r == nil:
-		r = report.AfterError(cmp.Or(std.Invocation.Folder, "."))
-		return errors.Join(err, g.save(g.stamp(r)))
+		return g.writeNoScore(ctx, std, err)
 	case err == nil && r.Verdict != report.Pass:
 		return cli.ErrWrong
 	}
 	return err
 }
 
-// gradeJob grades, and writes the result. job is nil unless a class command has started this one.
-func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, job *class.Job) (*report.Report, error) {
-	if g.trust != (trust{}) && !g.untrusted {
-		return nil, fmt.Errorf("--%s and --%s need --%s", scriptsFlag, unsafeFlag, untrustedFlag)
-	}
-	if g.untrusted && std.Invocation.Folder == "" {
-		return nil, fmt.Errorf("--%s needs the folder or archive to grade", untrustedFlag)
-	}
-
-	find := findFolder
-	if g.best {
-		find = findAllFolders
-	}
-	picked, err := find(std)
-	if err != nil {
-		return nil, err
-	}
-	if g.untrusted {
-		g.sources.Untrusted = true
-		g.Limits.RuntimeDir = trustedRuntimeDir()
-	}
-	if job == nil { // A class sends its own secret seed with the job.
-		g.chooseSeed(std.Err)
-	}
-	g.chooseMode()
-	course, err := g.startJob(std.Invocation, job)
+// gradeProgram finds the program, loads the course, grades, and writes the result. If there is no score, it
+// writes nothing, and the report is nil.
+func (g *gradeCommand) gradeProgram(ctx context.Context, std cli.Streams) (*report.Report, error) {
+	picked, err := g.findProgram(std)
 	if err != nil {
 		return nil, err
 	}
 
-	if g.untrusted {
-		if err := g.trust.secure(g.Limits); err != nil {
-			return nil, err
-		}
-		g.SourceOnly = !g.trust.allowsScripts
+	course, err := g.courseLoader(std)
+	if err != nil {
+		return nil, err
 	}
 
-	g.TriesAll, g.keepsLinks = g.best, g.github
 	r, err := g.grade(ctx, std, picked, course)
-	if r == nil || job != nil && ctx.Err() != nil {
+	if r == nil || g.hasClassEnded(ctx) {
 		return nil, cmp.Or(err, grading.ErrInterrupted)
 	}
 
+	// Show and save the score even if grading has also returned an error.
+	return r, errors.Join(err, g.writeScore(std, r))
+}
+
+// findProgram returns the folders or the archive to grade.
+func (g *gradeCommand) findProgram(std cli.Streams) (pick, error) {
+	if err := g.untrustedWork.check(std.Invocation); err != nil {
+		return pick{}, err
+	}
+	if g.best {
+		return findAllFolders(std)
+	}
+	return findFolder(std)
+}
+
+// courseLoader completes the settings. Its result loads the course, which grading does while it builds the program.
+func (g *gradeCommand) courseLoader(std cli.Streams) (grading.Loader, error) {
+	g.chooseMode()
+	g.TriesAll, g.keepsLinks = g.best, g.github
+	if g.untrusted {
+		return g.startUntrusted(std.Invocation)
+	}
+
+	g.warnOfEmptySeed(std.Err)
+	return g.start(std.Invocation)
+}
+
+// writeScore writes a report to every output.
+func (g *gradeCommand) writeScore(std cli.Streams, r *report.Report) error {
 	// Without the program's own path, the commands that the report suggests could take another one.
 	if r.Work != nil && r.Work.Programs != nil {
 		std.Invocation.Folder = r.Graded.OnDisk()
@@ -179,23 +150,48 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, job *class
 		saveReplay(r.Disclosed(g.disclose))
 		_, _ = savePage("", r.Disclosed(g.disclose))
 	}
-
-	// Show and save the score even if grading has also returned an error.
-	return r, errors.Join(err, g.write(std, g.stamp(r)))
+	return g.write(std, g.stamp(r))
 }
 
-// chooseSeed draws a secret seed for untrusted work, unless the user has given one. For other work, it warns
-// if the seed's variable is set but empty, as it is for a CI secret that does not exist.
-func (g *gradeCommand) chooseSeed(w io.Writer) {
-	// A script that reads the JSON's numbers as floating point gets a seed below this limit back exactly.
-	const limit = 1 << 53
-
-	seed, isSet := os.LookupEnv(class.SeedVariable)
+// writeNoScore writes the output files after err has prevented a score, so that a platform does not pick up the
+// result of an earlier run. It returns the error to show.
+func (g *gradeCommand) writeNoScore(ctx context.Context, std cli.Streams, err error) error {
 	switch {
-	case seed != "" || g.seedOption.Changed:
-	case g.untrusted:
-		g.sources.Seed = rand.Uint64N(limit)
-	case isSet:
+	case g.hasClassEnded(ctx):
+		return err
+	case errors.Is(err, cli.ErrWrong): // findFolder has welcomed a student without a folder.
+		r := report.New(".")
+		r.Next = text.Capitalize(submission.ErrNotBegun.Error()) + "."
+		return cmp.Or(g.save(g.stamp(r)), err)
+	}
+	r := report.AfterError(cmp.Or(std.Invocation.Folder, "."))
+	return errors.Join(err, g.save(g.stamp(r)))
+}
+
+// disclosedError returns as much of err as --disclose allows.
+func (g *gradeCommand) disclosedError(err error) error {
+	if _, ok := errors.AsType[*scenario.InvalidFiles](err); ok && g.disclose != report.Full {
+		return errors.New("the course has an error, which --disclose keeps out of this log, since it may show " +
+			"a hidden scenario. The instructor can see it with the command check")
+	}
+	return err
+}
+
+// forSuggestions returns the invocation from which to build suggested commands.
+func (g *gradeCommand) forSuggestions(in text.Invocation) text.Invocation {
+	in.Untrusted = g.untrusted
+
+	// The seed may be secret, and other people may read this output.
+	if g.disclose != report.Full {
+		isSeed := func(flag string) bool { return strings.HasPrefix(flag, "--"+seedFlag+"=") }
+		in.Flags = slices.DeleteFunc(in.Flags, isSeed)
+	}
+	return in
+}
+
+// warnOfEmptySeed warns if the seed's variable is set but empty, as it is for a CI secret that does not exist.
+func (g *gradeCommand) warnOfEmptySeed(w io.Writer) {
+	if _, isSet := os.LookupEnv(class.SeedVariable); isSet && !g.isSeedGiven() {
 		fmt.Fprintln(w, class.SeedVariable+" is set but empty, so Muster uses the public random tests.")
 	}
 }

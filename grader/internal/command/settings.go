@@ -178,6 +178,11 @@ func (s *settings) loadCourse() (*course.Course, error) {
 	return loaded.Select(s.only)
 }
 
+// isSeedGiven reports whether the command line or the environment has a seed.
+func (s *settings) isSeedGiven() bool {
+	return s.seedOption.Changed || os.Getenv(class.SeedVariable) != ""
+}
+
 // readSeed takes the seed from the environment, unless the command line has one.
 func (s *settings) readSeed() error {
 	given := os.Getenv(class.SeedVariable)
