@@ -68,18 +68,18 @@ func runRule(
 }
 
 // runawayLimit returns the limit that a crashed or late program has reached, if it would probably reach it in
-// each further rule too, or else "". That is not so if it has run out of memory on bytes that it must refuse:
+// each further rule too, or else NoLimit. That is not so if it has run out of memory on bytes that it must refuse:
 // it has believed a false length, and may pass all rules with valid bytes.
 func runawayLimit(request course.Request, answer group.Answer) report.Limit {
 	switch {
 	case answer.HasFault(group.TimedOut):
 		return report.TimeLimit
 	case !answer.Fault.OverLimit && !answer.Fault.FullHeap:
-		return ""
+		return report.NoLimit
 	case !answer.HasCause(group.OutOfMemory):
 		return report.FileOrThreadLimit
 	case request.AcceptsRefusal():
-		return ""
+		return report.NoLimit
 	}
 	return report.MemoryLimit
 }
@@ -128,7 +128,7 @@ func (a *attempt) runLevel(ctx context.Context, leader group.Leader, level *leve
 // a rule without points, if the level also has rules with points: those must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
-	return a.Mode == Practice && isShown && result.limit != ""
+	return a.Mode == Practice && isShown && result.limit != report.NoLimit
 }
 
 // runLevels runs levels concurrently, each with its own process. The first error ends them all.

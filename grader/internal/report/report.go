@@ -297,14 +297,15 @@ const (
 	Timeout = "timeout"
 )
 
-// A Limit names a limit that a program has reached. It continues "Not run after".
-type Limit string
+// A Limit is a kind of limit that a program has reached.
+type Limit int
 
-// These limits end a level in practice.
+// These limits, apart from NoLimit, end a level in practice.
 const (
-	TimeLimit         Limit = "a timeout"
-	MemoryLimit       Limit = "a memory limit"
-	FileOrThreadLimit Limit = "a limit on files or threads"
+	NoLimit Limit = iota
+	TimeLimit
+	MemoryLimit
+	FileOrThreadLimit
 )
 
 // IsCutShort reports whether the rule has stopped at a fault, or has tests that were not run.

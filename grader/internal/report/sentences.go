@@ -62,6 +62,13 @@ func (r *Report) skipped() (rules int, after []Rule) {
 
 func isSkipped(r Rule) bool { return r.Skipped }
 
+// limitWords names each limit in the sentence of SkippedInWords.
+var limitWords = map[Limit]string{
+	TimeLimit:         "a timeout",
+	MemoryLimit:       "a memory limit",
+	FileOrThreadLimit: "a limit on files or threads",
+}
+
 // SkippedInWords says how many rules were not run because of a timeout or another limit, or returns "".
 func (r *Report) SkippedInWords() string {
 	rules, after := r.skipped()
@@ -71,8 +78,8 @@ func (r *Report) SkippedInWords() string {
 
 	var limits []string
 	for _, rule := range after {
-		if !slices.Contains(limits, string(rule.Limit)) {
-			limits = append(limits, string(rule.Limit))
+		if limit := limitWords[rule.Limit]; !slices.Contains(limits, limit) {
+			limits = append(limits, limit)
 		}
 	}
 
