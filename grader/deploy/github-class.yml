@@ -38,7 +38,7 @@ jobs:
           echo "$RUNNER_TEMP/muster" >> "$GITHUB_PATH"
       - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
         with:
-          go-version: 1.27.3
+          go-version: "1.27"
           cache: false # Go's build cache would keep the students' compiled programs.
       - name: Install Python, Node and a JDK
         run: |

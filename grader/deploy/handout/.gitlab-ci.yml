@@ -1,7 +1,7 @@
 # Grades the best starter folder after every push, and shows what to do next. This is feedback, not a
 # score: whoever can push here can change the scenarios and this file.
 grade:
-  image: golang:1.27.3-bookworm
+  image: golang:1.27-bookworm
   timeout: 15 minutes
   variables:
     RUNTIMES: /opt/runtimes # Python, Node and a JDK are installed here.

@@ -14,7 +14,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
         with:
-          go-version: 1.27.3
+          go-version: "1.27"
           cache: false
       # The grader annotates each compile error, and the problem matcher of setup-go would do so again.
       - name: Remove the problem matcher for Go
