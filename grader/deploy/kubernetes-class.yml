@@ -6,14 +6,15 @@
 #           completions, parallelism and SHARDS to the same number. Nodes need Linux 6.7 or newer.
 # Run       these in the course's folder. The first replaces the volume's copy of the course, so repeat it
 #           after every edit. Leave out the third if you have no gradebook. End the fifth with Ctrl+C when
-#           the Job is complete. The sixth sets aside the results that you have fetched before.
+#           the Job is complete. The sixth sets aside the results that you have fetched before. The last
+#           makes a private folder, since kubectl cp would open the results and the seed to other accounts.
 #   tar -chf - features golden starter | kubectl exec -i muster-files -- sh -c 'cd /class && rm -rf features golden starter && tar -xf -'
 #   kubectl cp export.zip muster-files:/class/export.zip
 #   kubectl cp grades.csv muster-files:/class/grades.csv
 #   kubectl create -f grader/deploy/kubernetes-class.yml
 #   kubectl get jobs --selector app=muster --watch
 #   [ ! -e results ] || mv results "results-$(date +%Y-%m-%d-%H%M%S)"
-#   kubectl cp muster-files:/class/results results
+#   mkdir -m 700 results && kubectl cp muster-files:/class/results results
 #
 # To regrade, download the gradebook again, since Muster takes each copy for a new download. Then run the same
 # commands. Each run is a new Job, which grades only what has changed; /class/shards has the rest, with the
