@@ -81,6 +81,29 @@ func TestKernelRefusesACall(t *testing.T) {
 	}
 }
 
+func TestRootWithoutCapabilities(t *testing.T) {
+	t.Parallel()
+	if _, err := exec.LookPath("setpriv"); err != nil || os.Getuid() != 0 {
+		t.Skip("only root can drop its capabilities, with setpriv")
+	}
+	grader := gradertest.Install(t, gradertest.Shipped())
+	solution := filepath.Join(gradertest.Root(), "solution")
+
+	for _, dropped := range []string{"-all", "-setuid"} {
+		for _, flags := range []string{"", "--untrusted", "--untrusted --unsafe", "--sandbox restricted"} {
+			args := []string{"--bounding-set", dropped, "--inh-caps", dropped, grader, "grade", "--quiet", solution}
+			cmd := exec.Command("setpriv", append(args, strings.Fields(flags)...)...)
+			output, err := cmd.CombinedOutput()
+
+			words := strings.Join(strings.Fields(string(output)), " ")
+			isMisleading := strings.Contains(words, "Landlock") || strings.Contains(words, "--unsafe")
+			if cmd.ProcessState.ExitCode() != cli.ExitError || !strings.Contains(words, "ordinary user") || isMisleading {
+				t.Errorf("with %s and %q: %v\n%s", dropped, flags, err, output)
+			}
+		}
+	}
+}
+
 // This bubblewrap passes the grader's trial, and then cannot mount what the compiler needs.
 func TestBubblewrapFailsLater(t *testing.T) {
 	t.Parallel()

@@ -58,6 +58,10 @@ type refusal struct {
 }
 
 func (r *refusal) Error() string {
+	if err := sandbox.CheckRoot(); err != nil { // Then neither another kernel nor --unsafe would help.
+		return err.Error()
+	}
+
 	advice := r.way() + " grader/docs/sandbox.md says what each level needs."
 	if r.offersUnsafe {
 		advice += " If you trust every submission, you can add --" + unsafeFlag + " instead."

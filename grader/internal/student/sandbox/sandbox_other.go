@@ -45,6 +45,9 @@ func (c *Cmd) PeakMemory() (peak uint64, isEnding bool) { return 0, false }
 // claimUser returns 0: programs run as the grader's user.
 func claimUser() (uid int, release func(), err error) { return 0, func() {}, nil }
 
+// CheckRoot returns nil, since root needs capabilities only on Linux.
+func CheckRoot() error { return nil }
+
 // removeACL does nothing, since only on Linux is a scratch folder opened to another user.
 func removeACL(string) {}
 

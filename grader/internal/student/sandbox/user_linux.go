@@ -1,12 +1,15 @@
 package sandbox
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"os"
 	"strings"
 	"sync"
 	"syscall"
+
+	"golang.org/x/sys/unix"
 )
 
 // Programs get their user ids from the range that systemd reserves for dynamic users, so no
@@ -20,6 +23,9 @@ func claimUser() (uid int, release func(), err error) {
 	if !canChangeUser() {
 		return 0, func() {}, nil
 	}
+	if err := CheckRoot(); err != nil {
+		return 0, nil, err
+	}
 
 	for uid := firstUser; uid <= lastUser; uid++ {
 		var claim net.Listener
@@ -30,7 +36,21 @@ func claimUser() (uid int, release func(), err error) {
 	return 0, nil, fmt.Errorf("finding a user id for the submission: %w", err)
 }
 
-// canChangeUser reports whether the grader can run programs as other users. It must be root, and
+// CheckRoot returns an error if the grader is root, but lacks the capabilities to give a program a user of its
+// own. No program can run then, at any level.
+func CheckRoot() error {
+	const needed = 1<<unix.CAP_CHOWN | 1<<unix.CAP_SETGID | 1<<unix.CAP_SETUID
+
+	var sets [2]unix.CapUserData // The first has the capabilities below 32.
+	err := unix.Capget(&unix.CapUserHeader{Version: unix.LINUX_CAPABILITY_VERSION_3}, &sets[0])
+	if err == nil && canChangeUser() && sets[0].Effective&needed != needed {
+		return errors.New("root lacks the capabilities to run a program as another user, as in a container with " +
+			"--cap-drop ALL. Run Muster as an ordinary user, which needs none. In a container, choose one with --user")
+	}
+	return nil
+}
+
+// canChangeUser reports whether the grader runs programs as other users. It must be root, and
 // its user namespace must map the ids from firstUser to lastUser.
 var canChangeUser = sync.OnceValue(func() bool {
 	if os.Getuid() != 0 {
