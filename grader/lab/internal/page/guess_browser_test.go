@@ -64,6 +64,24 @@ func TestBrowserGuessBeforeACrash(t *testing.T) {
 	b.await("#mistakes", `^Your program gave no assignment at \d`)
 }
 
+// A wrong program stops building, so the built-in assignor answers the next action.
+func TestBrowserGuessAfterAWrongAssignment(t *testing.T) {
+	t.Parallel()
+	var program changingLeader
+	program.Knobs.RangeLength = reference.FirstTakesAll
+	program.status.Store(&live.Status{Leads: true, Built: "10:00:00"})
+	b := openTab(t, &program)
+	b.click(".main")
+	b.settle(1)
+	b.askWithGuess(".main", 2, "6", "3")
+	b.await("#verdicts p", `^B joins: .*, but your program gave no assignment or a wrong one,`)
+	b.settle(2)
+
+	program.status.Store(&live.Status{Text: "It does not compile."})
+	b.askWithGuess("[aria-label='Stop B']", 3, "6", "3")
+	b.await("#verdicts p", `^B is stopped: 6 stopped and 0 moved, but the assignment before this action was wrong`)
+}
+
 // The group has gone on without the paused member, so its end causes no rebalance.
 func TestBrowserGuessWithoutARebalance(t *testing.T) {
 	t.Parallel()

@@ -2,16 +2,10 @@
 // many move. Unlike a partition's new owner, both numbers can be worked out for every assignor.
 import { html } from "./lit-html.js";
 import { page, post, setGuesses, update } from "./page.js";
-import { activeAfter, finalOutcome, flaw, isSameAction } from "./timeline.js";
+import { activeAfter, finalOutcome, flaw, hasWrongAnswer, isSameAction } from "./timeline.js";
 import { whyStopped } from "./words.js";
 
 const VERBS = { add: "joins", stop: "is stopped", kill: "is killed" };
-
-// NOT_JUDGED says for each flaw of an outcome why a guess cannot be compared with it.
-const NOT_JUDGED = {
-  unsettled: "the group had not settled between this action and another",
-  wrong: "your program gave no assignment or a wrong one",
-};
 
 const title = ({ member, kind }) => `${member} ${VERBS[kind]}`;
 
@@ -76,6 +70,20 @@ export function questionForm({ action }) {
   </form>`;
 }
 
+// whyNotJudged says why a guess cannot be compared with the outcome of action i, or returns "".
+function whyNotJudged(run, i) {
+  switch (flaw(run, i)) {
+    case "unsettled":
+      return "the group had not settled between this action and another";
+    case "wrong":
+      return hasWrongAnswer(run.timeline, i)
+        ? "your program gave no assignment or a wrong one"
+        : "the assignment before this action was wrong or missing";
+    default:
+      return "";
+  }
+}
+
 // verdict compares a guess with the outcome. It does not judge the guess if another action, or a wrong
 // assignment from the student's program, may have changed the outcome. The set explained has what earlier
 // verdicts have said about their assignors, which verdict does not repeat. If nothing has stopped, there may have
@@ -85,7 +93,7 @@ function verdict(run, guess, explained) {
   const outcome = finalOutcome(timeline, guess);
   if (!outcome) return "Watch the lanes until the group has settled.";
 
-  const reason = NOT_JUDGED[flaw(run, timeline.outcomes.indexOf(outcome))];
+  const reason = whyNotJudged(run, timeline.outcomes.indexOf(outcome));
   if (reason) {
     return `${outcome.stopped} stopped and ${outcome.moved} moved, but ${reason}, so your guess is not judged.`;
   }

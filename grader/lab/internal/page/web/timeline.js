@@ -43,6 +43,12 @@ export function flaw({ timeline: { outcomes } }, i) {
   return outcomes[i]?.settled && (i === 0 || outcomes[i - 1].settled) ? "" : "unsettled";
 }
 
+// hasWrongAnswer reports whether the student's program has answered action i with no assignment or a wrong one.
+export function hasWrongAnswer(timeline, i) {
+  const [from, to] = [timeline.outcomes[i].at, timeline.outcomes[i + 1]?.at ?? Infinity];
+  return decisions(timeline).some(({ at, answer }) => from <= at && at < to && answer.problems.length > 0);
+}
+
 // spans returns the changes with two added fields, from and to: the period until the next change.
 export function spans(changes, end) {
   return changes.map((change, i) => ({ ...change, from: change.at, to: changes[i + 1]?.at ?? end }));
