@@ -82,7 +82,7 @@ sources = go.mod go.sum $(foreach name,$(call below,grader),$(if $(findstring :,
 $(grader): $(sources)
 	@$(MAKE) --no-print-directory build
 
-$(lab): $(sources)
+$(lab): $(sources) | $(grader)
 	@$(MAKE) --no-print-directory build-lab
 endif
 
@@ -128,12 +128,13 @@ build:
 # The lab carries the licences of both programs, which a handout needs.
 overlay = .bin/overlay.json
 
-build-lab: $(overlay)
+# The lab suggests commands of the grader, so that is built too.
+build-lab: build $(overlay)
 	$(call compile,$(lab),./grader/lab,-overlay=$(overlay))
 
-$(overlay): go.mod go.sum LICENSE grader/internal/cli/self.go grader/internal/handout/licences.go
+$(overlay): go.mod go.sum LICENSE grader/internal/cli/self.go grader/internal/handout/licences.go | build
 	@echo Collecting the licences. The first time this takes a minute or two. >&2
-	@go run -buildvcs=false ./grader prepare-lab .bin
+	@"$(grader)" prepare-lab .bin
 
 # Where git cannot name the commit, it prints an error of several words or nothing. The go command
 # would fail instead, as in a folder that belongs to another user, so it does not ask git itself.

@@ -83,6 +83,14 @@ func TestFirstBuild(t *testing.T) {
 	}
 }
 
+// The lab's advice names the grader beside it.
+func TestLabIsBuiltWithTheGrader(t *testing.T) {
+	output := runMake(t, "lab")
+	if !strings.Contains(output, "\n./grader\n") || !strings.Contains(output, "\n./grader/lab\n") {
+		t.Errorf("make lab does not build both programs:\n%s", output)
+	}
+}
+
 func TestMakeTestDoesNotRewriteGoldenFiles(t *testing.T) {
 	if output := runMake(t, "test", `GOTEST=echo "update: $$GOLDIE_UPDATE"`); strings.Contains(output, "update: 1") {
 		t.Error(output)

@@ -85,7 +85,7 @@ func (r Running) Systems() []string {
 // Package returns the package for this system.
 func (r Running) Package(context.Context, string) (Package, error) {
 	if r.lab == nil {
-		return Package{}, errors.New("the lab of this version is not beside the grader: run make build build-lab")
+		return Package{}, errors.New("the lab of this version is not beside the grader: run make build-lab")
 	}
 
 	self, err := os.Executable()
