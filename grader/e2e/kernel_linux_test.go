@@ -96,8 +96,9 @@ func TestRootWithoutCapabilities(t *testing.T) {
 			output, err := cmd.CombinedOutput()
 
 			words := strings.Join(strings.Fields(string(output)), " ")
-			isMisleading := strings.Contains(words, "Landlock") || strings.Contains(words, "--unsafe")
-			if cmd.ProcessState.ExitCode() != cli.ExitError || !strings.Contains(words, "ordinary user") || isMisleading {
+			helps := strings.Contains(words, "as an ordinary user")
+			misleads := strings.Contains(words, "Landlock") || strings.Contains(words, "--unsafe")
+			if cmd.ProcessState.ExitCode() != cli.ExitError || !helps || misleads {
 				t.Errorf("with %s and %q: %v\n%s", dropped, flags, err, output)
 			}
 		}
