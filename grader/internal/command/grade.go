@@ -70,7 +70,10 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	if err := g.checkNames(std.Invocation); err != nil {
 		return err
 	}
-	ctx, err := g.beginUntrusted(ctx)
+	if err := g.unlinkOutputs(); err != nil {
+		return err
+	}
+	ctx, err := g.receiveJob(ctx)
 	if err != nil {
 		return err
 	}
@@ -82,22 +85,22 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	err = g.disclosedError(err)
 	switch {
 	case r == nil:
-		return g.writeNoScore(ctx, std, err)
+		return g.writeAfterError(ctx, std, err)
 	case err == nil && r.Verdict != report.Pass:
 		return cli.ErrWrong
 	}
 	return err
 }
 
-// gradeProgram finds the program, loads the course, grades, and writes the result. If there is no score, it
-// writes nothing, and the report is nil.
+// gradeProgram finds the program, loads the course, grades, and writes the result. If an error prevents
+// a report, it writes nothing, and returns nil.
 func (g *gradeCommand) gradeProgram(ctx context.Context, std cli.Streams) (*report.Report, error) {
 	picked, err := g.findProgram(std)
 	if err != nil {
 		return nil, err
 	}
 
-	course, err := g.courseLoader(std)
+	course, err := g.startLoading(std)
 	if err != nil {
 		return nil, err
 	}
@@ -108,10 +111,10 @@ func (g *gradeCommand) gradeProgram(ctx context.Context, std cli.Streams) (*repo
 	}
 
 	// Show and save the score even if grading has also returned an error.
-	return r, errors.Join(err, g.writeScore(std, r))
+	return r, errors.Join(err, g.writeReport(std, r))
 }
 
-// findProgram returns the folders or the archive to grade.
+// findProgram returns the folders or the archive to grade. It first checks the flags that say whose they are.
 func (g *gradeCommand) findProgram(std cli.Streams) (pick, error) {
 	if err := g.untrustedWork.check(std.Invocation); err != nil {
 		return pick{}, err
@@ -122,8 +125,9 @@ func (g *gradeCommand) findProgram(std cli.Streams) (pick, error) {
 	return findFolder(std)
 }
 
-// courseLoader completes the settings. Its result loads the course, which grading does while it builds the program.
-func (g *gradeCommand) courseLoader(std cli.Streams) (grading.Loader, error) {
+// startLoading chooses the mode, the seed and the sandbox. Its result loads the course, which grading does while it
+// builds the program.
+func (g *gradeCommand) startLoading(std cli.Streams) (grading.Loader, error) {
 	g.chooseMode()
 	g.TriesAll, g.keepsLinks = g.best, g.github
 	if g.untrusted {
@@ -134,8 +138,8 @@ func (g *gradeCommand) courseLoader(std cli.Streams) (grading.Loader, error) {
 	return g.start(std.Invocation)
 }
 
-// writeScore writes a report to every output.
-func (g *gradeCommand) writeScore(std cli.Streams, r *report.Report) error {
+// writeReport writes a report to every output.
+func (g *gradeCommand) writeReport(std cli.Streams, r *report.Report) error {
 	// Without the program's own path, the commands that the report suggests could take another one.
 	if r.Work != nil && r.Work.Programs != nil {
 		std.Invocation.Folder = r.Graded.OnDisk()
@@ -153,11 +157,11 @@ func (g *gradeCommand) writeScore(std cli.Streams, r *report.Report) error {
 	return g.write(std, g.stamp(r))
 }
 
-// writeNoScore writes the output files after err has prevented a score, so that a platform does not pick up the
-// result of an earlier run. It returns the error to show.
-func (g *gradeCommand) writeNoScore(ctx context.Context, std cli.Streams, err error) error {
+// writeAfterError writes the output files although err has prevented a report, so that a platform does not pick up
+// the result of an earlier run. It returns the error to show.
+func (g *gradeCommand) writeAfterError(ctx context.Context, std cli.Streams, err error) error {
 	switch {
-	case g.hasClassEnded(ctx):
+	case g.hasClassEnded(ctx): // It has removed their folder.
 		return err
 	case errors.Is(err, cli.ErrWrong): // findFolder has welcomed a student without a folder.
 		r := report.New(".")

@@ -5,7 +5,10 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -20,7 +23,7 @@ type untrustedWork struct {
 	untrusted bool
 	trust     trust
 
-	// job is nil unless a class command has started this process. beginUntrusted sets it.
+	// job is nil unless a class command has started this process. receiveJob sets it.
 	job *class.Job
 }
 
@@ -41,27 +44,17 @@ func (u *untrustedWork) check(in text.Invocation) error {
 	return nil
 }
 
-// hasClassEnded reports whether the class that has sent the job has ended. It has then removed the folder of the
-// output files. ctx is the result of beginUntrusted.
-func (u *untrustedWork) hasClassEnded(ctx context.Context) bool {
-	return u.job != nil && ctx.Err() != nil
+// receiveJob receives a class's job, if there is one. The returned context ends with that job.
+func (u *untrustedWork) receiveJob(ctx context.Context) (_ context.Context, err error) {
+	if u.untrusted {
+		ctx, u.job, err = class.ReceiveJob(ctx)
+	}
+	return ctx, err
 }
 
-// beginUntrusted makes the output files safe to write, and receives a class's job, if there is one. The
-// returned context ends with that job. Without --untrusted, it does nothing.
-func (g *gradeCommand) beginUntrusted(ctx context.Context) (_ context.Context, err error) {
-	if !g.untrusted {
-		return ctx, nil
-	}
-
-	for _, file := range g.files {
-		// report.Save also uses the cleaned folder, which differs if the name has "..".
-		if err := cmp.Or(unlinkOutput(*file), unlinkOutput(filepath.Dir(*file)+"/")); err != nil {
-			return ctx, err
-		}
-	}
-	ctx, g.job, err = class.ReceiveJob(ctx)
-	return ctx, err
+// hasClassEnded reports whether the class that has sent the job has ended. ctx is the result of receiveJob.
+func (u *untrustedWork) hasClassEnded(ctx context.Context) bool {
+	return u.job != nil && ctx.Err() != nil
 }
 
 // startUntrusted is like start, but keeps the course and the seed from the program. It returns a *refusal if the
@@ -82,4 +75,56 @@ func (g *gradeCommand) startUntrusted(in text.Invocation) (grading.Loader, error
 		return nil, err
 	}
 	return course, g.trust.secure(g.Limits)
+}
+
+// unlinkOutputs calls unlinkOutput for each output file, if the work is untrusted.
+func (g *gradeCommand) unlinkOutputs() error {
+	if !g.untrusted {
+		return nil
+	}
+
+	for _, file := range g.files {
+		// report.Save also uses the cleaned folder, which differs if the name has "..".
+		if err := cmp.Or(unlinkOutput(*file), unlinkOutput(filepath.Dir(*file)+"/")); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// unlinkOutput makes sure that no student's symbolic link decides where an output is written. It
+// removes the file if that is a link, and returns an error if a folder on the way to it is one.
+func unlinkOutput(name string) error {
+	way := ""
+	for element := range strings.SplitAfterSeq(filepath.ToSlash(name), "/") {
+		way += element
+		file, isFolder := strings.CutSuffix(way, "/")
+		if !isLink(file) || isSystemLink(file) {
+			continue
+		}
+
+		if isFolder {
+			return fmt.Errorf("%s is a link, which --%s does not follow; write to a real folder", file, untrustedFlag)
+		}
+		return os.Remove(file)
+	}
+	return nil
+}
+
+// isSystemLink reports whether a symbolic link may be followed, because no student can have made it.
+// link is a slash-separated path.
+func isSystemLink(link string) bool {
+	// Devices such as /dev/stdout and /dev/fd/3 are links.
+	if dir := path.Dir(link); dir == "/dev" || dir == "/dev/fd" {
+		return true
+	}
+
+	// The instructor chooses these folders, and on macOS the way to them has links.
+	here, _ := os.Getwd()
+	for _, trusted := range []string{here, os.TempDir(), "/tmp"} {
+		if strings.HasPrefix(filepath.ToSlash(trusted)+"/", link+"/") {
+			return true
+		}
+	}
+	return false
 }

@@ -3,10 +3,8 @@ package command
 import (
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"strconv"
-	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -68,46 +66,9 @@ func isWithin(name, folder string) bool {
 
 func isSameFolder(a, b string) bool { return isWithin(a, b) && isWithin(b, a) }
 
-// unlinkOutput makes sure that no student's symbolic link decides where an output is written. It
-// removes the file if that is a link, and returns an error if a folder on the way to it is one.
-func unlinkOutput(name string) error {
-	way := ""
-	for element := range strings.SplitAfterSeq(filepath.ToSlash(name), "/") {
-		way += element
-		file, isFolder := strings.CutSuffix(way, "/")
-		if !isLink(file) || isSystemLink(file) {
-			continue
-		}
-
-		if isFolder {
-			return fmt.Errorf("%s is a link, which --%s does not follow; write to a real folder", file, untrustedFlag)
-		}
-		return os.Remove(file)
-	}
-	return nil
-}
-
 func isLink(name string) bool {
 	_, err := os.Readlink(name)
 	return err == nil
-}
-
-// isSystemLink reports whether a symbolic link may be followed, because no student can have made it.
-// link is a slash-separated path.
-func isSystemLink(link string) bool {
-	// Devices such as /dev/stdout and /dev/fd/3 are links.
-	if dir := path.Dir(link); dir == "/dev" || dir == "/dev/fd" {
-		return true
-	}
-
-	// The instructor chooses these folders, and on macOS the way to them has links.
-	here, _ := os.Getwd()
-	for _, trusted := range []string{here, os.TempDir(), "/tmp"} {
-		if strings.HasPrefix(filepath.ToSlash(trusted)+"/", link+"/") {
-			return true
-		}
-	}
-	return false
 }
 
 // secure prepares limits.Sandbox for running untrusted work. It returns a *refusal if the sandbox is too
