@@ -89,7 +89,7 @@ func TestRootWithoutCapabilities(t *testing.T) {
 	grader := gradertest.Install(t, gradertest.Shipped())
 	solution := filepath.Join(gradertest.Root(), "solution")
 
-	for _, dropped := range []string{"-all", "-setuid"} {
+	for _, dropped := range []string{"-all", "-setuid", "-kill"} {
 		for _, flags := range []string{"", "--untrusted", "--untrusted --unsafe", "--sandbox restricted"} {
 			args := []string{"--bounding-set", dropped, "--inh-caps", dropped, grader, "grade", "--quiet", solution}
 			cmd := exec.Command("setpriv", append(args, strings.Fields(flags)...)...)

@@ -36,10 +36,10 @@ func claimUser() (uid int, release func(), err error) {
 	return 0, nil, fmt.Errorf("finding a user id for the submission: %w", err)
 }
 
-// CheckRoot returns an error if the grader is root, but lacks the capabilities to give a program a user of its
-// own. No program can run then, at any level.
+// CheckRoot returns an error if the grader is root, but lacks the capabilities to run a program as a user of its
+// own, and to end it. No program can run then, at any level.
 func CheckRoot() error {
-	const needed = 1<<unix.CAP_CHOWN | 1<<unix.CAP_SETGID | 1<<unix.CAP_SETUID
+	const needed = 1<<unix.CAP_CHOWN | 1<<unix.CAP_SETGID | 1<<unix.CAP_SETUID | 1<<unix.CAP_KILL
 
 	var sets [2]unix.CapUserData // The first has the capabilities below 32.
 	err := unix.Capget(&unix.CapUserHeader{Version: unix.LINUX_CAPABILITY_VERSION_3}, &sets[0])
