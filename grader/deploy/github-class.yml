@@ -5,8 +5,9 @@
 # Commit    the platform's export and your gradebook, or a folder such as clones/. Use git add --force,
 #           since Git ignores them here. In each clone, first delete .git and programs/.
 # Secret    MUSTER_SEED, if you want to choose the seed: a whole number, such as 4815162342.
-# Run       it by hand, under Actions, and without the flag --out. Download the artifact "results",
-#           and begin with class.html.
+# Run       it by hand, under Actions, and without the flag --out. Download the artifact "results".
+#           It has the seed, and keeps no modes, so put it into a folder from mkdir -m 700 results, and unpack
+#           it there. Begin with class.html.
 #
 # A job remembers no earlier run. So regrade on your own machine, with the downloaded folder as --out.
 name: class
