@@ -45,13 +45,13 @@ Feature: Members with nothing
 
   @mistake:empty-members-dropped
   Scenario: A member that subscribes to nothing
-    Given topic "orders" has 1 partition
+    Given topic "orders" has 2 partitions
     And member "c1" subscribes to "orders"
     And member "c2" subscribes to nothing
     When the leader assigns the partitions
     Then the assignment is
       | member | orders |
-      | c1     | 0      |
+      | c1     | 0 1    |
       | c2     |        |
 
   # A program that does not look at the subscriptions yet must not pass this rule by luck. It could

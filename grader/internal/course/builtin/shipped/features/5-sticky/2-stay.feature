@@ -157,6 +157,21 @@ Feature: Partitions stay where they are
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
+  Scenario: The same member has to give twice
+    Count again after each move: ann still has the most after the first, so bob keeps both of his.
+
+    Given topic "a" has 6 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "a"
+    And member "dan" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0-3 |
+      | bob    | 4 5 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
   Scenario: Free partitions come before moves
     bob gets the two free partitions, so ann keeps both of hers.
 

@@ -39,3 +39,22 @@ Feature: Static members in round-robin
       | member | orders |
       | c2     | 0      |
       | c1     | 1      |
+
+  Scenario: Static members arrive before, between and after the others, in the circle
+    A static member comes before any other, whichever of the two arrives first. Its instance id alone
+    counts, as text: "i-1", "i-10", "i-2".
+
+    Given topic "orders" has 5 partitions
+    And static member "eve" with instance id "i-10" subscribes to "orders"
+    And member "bob" subscribes to "orders"
+    And static member "cat" with instance id "i-2" subscribes to "orders"
+    And member "ann" subscribes to "orders"
+    And static member "dan" with instance id "i-1" subscribes to "orders"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | orders |
+      | dan    | 0      |
+      | eve    | 1      |
+      | cat    | 2      |
+      | ann    | 3      |
+      | bob    | 4      |
