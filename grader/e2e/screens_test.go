@@ -39,6 +39,9 @@ var (
 	versionZeroRefused = gradertest.Edit{Old: "s.Version < 0", New: "s.Version <= 0"}
 )
 
+// withStrategies makes gradertest.Solution include the optional strategies.
+var withStrategies = gradertest.After("func init() {\n", "// with the strategies")
+
 // screens are changes to the solution, by the name of the golden file.
 var screens = map[string]edits{
 	"right":              {},
@@ -99,6 +102,26 @@ var screens = map[string]edits{
 		gradertest.After(gradertest.AssignBegins, "start := int32(0)"),
 	},
 
+	// These two programs already work out the shares for each topic, and give their ranges the correct lengths.
+	"partitions-listed-once": {
+		gradertest.After(gradertest.AssignBegins, "var all []Topic"),
+		{
+			Old: "		quotient := topic.Partitions",
+			New: "for p := range topic.Partitions { all = append(all, Topic{topic.Name, p}) }\n" +
+				"topic.Partitions = int32(len(all))\n" +
+				"for _, id := range ids { clear(assignment[id]) }\n" +
+				"quotient := topic.Partitions",
+		},
+		{
+			Old: "assignment[id][topic.Name] = append(assignment[id][topic.Name], p)",
+			New: "assignment[id][all[p].Name] = append(assignment[id][all[p].Name], all[p].Partitions)",
+		},
+	},
+	"ranges-from-the-end": {
+		{Old: "for i, id := range ids {", New: "slices.Reverse(ids)\nfor i, id := range ids {"},
+		{Old: "[topic.Name], p)", New: "[topic.Name], topic.Partitions-1-p)"},
+	},
+
 	"round-robin-by-range":    {{Old: "return AssignRoundRobin(", New: "return AssignRange("}},
 	"round-robin-starts-over": {{Old: "wanted := func(m Member)", New: "next = 0; wanted := func(m Member)"}},
 	"round-robin-typo":        {{Old: "p)\n\t\t\tnext = (next + 1)", New: "p)\n\t\t\tnext = (next + 2)"}},
@@ -108,17 +131,26 @@ var screens = map[string]edits{
 	"sticky-never-takes-away": {{Old: "if most == 1 {", New: "if most > 0 {"}},
 	"sticky-by-round-robin":   {{Old: `"sticky"] = AssignSticky`, New: `"sticky"] = strategies["roundrobin"]`}},
 	"sticky-half-written":     {{Old: "s.owner[p]; !owned {", New: "s.owner[p]; owned {"}},
+	"sticky-anybody-gives":    {{Old: "more > most {", New: "more > 1 && most == 1 {"}},
 	"sticky-state-kept": {
 		{Old: "map[string]int{},", New: "kept,"},
 		{Old: "// partition is one partition of a topic.", New: "var kept = map[string]int{}"},
 	},
 	"sticky-ignores-generations": {
 		{Old: "m.GenerationID == latest[partition{topic, p}]", New: "true"},
-		gradertest.After("func init() {\n", "// with the strategies"),
+		withStrategies,
 	},
 
 	"cooperative-at-once":  {{Old: "if other != id && slices", New: "if other == id+id && slices"}},
 	"cooperative-own-lost": {{Old: "if other != id && slices", New: "if other+id != id && slices"}},
+	"cooperative-before-changed": {gradertest.After("AssignSticky(topics, members, before)\n",
+		"for id := range before { before[id] = assignment[id] }")},
+	"cooperative-two-owners": {{
+		Old: "	return assignment, err\n",
+		New: "for _, m := range members { for topic, had := range before[m.ID] {\n" +
+			"if slices.Contains(m.Topics, topic) && len(had) > 1 { for _, owned := range assignment { owned[topic] = had } }\n" +
+			"} }\nreturn assignment, err\n",
+	}},
 }
 
 // verdictBegins matches the first line of a verdict.

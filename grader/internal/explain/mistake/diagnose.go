@@ -8,6 +8,7 @@ import (
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
 )
 
 // A Session is a series of requests to a program. It starts a process at its first request.
@@ -212,6 +213,9 @@ func brokenInvariants(op group.Op, wrong counterexample.Cases) []Finding {
 	var findings []Finding
 	for _, m := range stickyMistakes {
 		shows := func(c *counterexample.Case) bool { return hasAssignment(c) && c.BrokenInvariant() == m.Breaks }
+		if m.Breaks == reference.Unmoved && op == group.Sticky {
+			m.Hint = whoTakesAndGives
+		}
 		if slices.Contains(m.Ops, op) && slices.ContainsFunc(wrong, shows) {
 			findings = append(findings, Finding{Mistake: m, Shows: shows})
 		}
