@@ -35,14 +35,14 @@ var saves = []struct {
 
 // optionalSaves continues saves through the optional levels. The score stays the same, so each save
 // has the rule that it leads to, and the section to read next. A save that finishes a strategy has no
-// such rule: the program is then correct, and the next strategy is only offered.
+// such rule: the program is then correct, and the next level is only offered.
 var optionalSaves = []struct{ rule, section string }{
 	{"Members that are skipped", "members-that-are-skipped"},
 	{"", "sticky"},
 	{"Partitions stay where they are", "partitions-stay-where-they-are"},
 	{"What is not true any more", "what-is-not-true-any-more"},
 	{"", "cooperative-sticky"},
-	{"Static members in range", "static-members-in-range"},
+	{"", "static-members"},
 	{"Static members in round-robin", "static-members-in-round-robin"},
 	{"", ""},
 }

@@ -251,7 +251,7 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	var optionalErr error
 	if passesVisibleRules(counted) {
 		optionalErr = a.runOptional(ctx, optional, visibleRules)
-		markIgnored(results)
+		a.markIgnored(results)
 	}
 	h, helpErr := a.explain(ctx, results)
 

@@ -106,6 +106,10 @@ func TestOptionalOffersTheFirstUnwrittenFunction(t *testing.T) {
 	}
 	const roundRobin = "assign requests with the strategy roundrobin"
 
+	byMemberID := both(placeholder)
+	byMemberID[group.Assign] = func(req group.Request) group.Answer { return correct(withoutInstanceIDs(req)) }
+	const static = "put static members first, sorted by their instance ids"
+
 	for name, test := range map[string]struct {
 		rubric  gradertest.Rubric
 		program functions
@@ -117,6 +121,7 @@ func TestOptionalOffersTheFirstUnwrittenFunction(t *testing.T) {
 		"a deleted level":                {withoutRead, assignor, roundRobin},
 		"static members are left to do":  {onlyRead, both(placeholder), roundRobin},
 		"static members are not reached": {staticLast, both(refusal), ""},
+		"instance ids are ignored":       {onlyRead, byMemberID, static},
 	} {
 		r := grade(t, withRubric(t, test.rubric), test.program.answer)
 		if got := strings.TrimPrefix(r.Optional, "let your program answer "); !r.IsFinished() || got != test.want {

@@ -47,7 +47,8 @@ func (a *attempt) currentOp(r *report.Report, results []*levelResult) (op group.
 	case len(failures) > 0:
 		id = failures[0].Level
 	case r.Optional != "":
-		id = levelToOffer(r, results).ID
+		level, _ := a.levelToOffer(r, results)
+		id = level.ID
 	}
 
 	for _, level := range a.course.Levels {

@@ -38,8 +38,8 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 		r.Next, r.Lesson = nextStep(r)
 	}
 	if r.IsFinished() && a.Mode == Practice {
-		if level := levelToOffer(r, results); level != nil {
-			r.Optional, r.Lesson = a.task(level.Op()), level.Lesson
+		if level, task := a.levelToOffer(r, results); level != nil {
+			r.Optional, r.Lesson = task, level.Lesson
 		}
 	}
 	r.Redefinitions = a.redefinitions(r, results)

@@ -7,6 +7,7 @@ import (
 
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 )
 
@@ -69,22 +70,26 @@ func isUnwritten(levels []*levelResult, op group.Op) bool {
 	return op != group.Lead && showsPlaceholder(tests)
 }
 
-// levelToOffer returns the first untouched level whose function the student has yet to write, or nil.
-// It skips levels that mix ops. An untouched level of a strategy may have no answers; see runLevel.
-func levelToOffer(r *report.Report, levels []*levelResult) *levelResult {
+// levelToOffer returns the first untouched level whose code the student has yet to write, and that task. The
+// level is nil if there is none. An untouched level of a strategy may have no answers; see runLevel.
+func (a *attempt) levelToOffer(r *report.Report, levels []*levelResult) (level *levelResult, task string) {
 	for i, level := range levels {
-		op := level.Op()
-		if r.Levels[i].State == report.Untouched && (op.IsStrategy() || isUnwritten(levels, op)) {
-			return level
+		switch op := level.Op(); {
+		case r.Levels[i].State != report.Untouched:
+		case op.IsStrategy(), isUnwritten(levels, op):
+			return level, a.task(op)
+		case a.ignoresInstanceIDs(level):
+			return level, "put static members first, sorted by their instance ids"
 		}
 	}
-	return nil
+	return nil, ""
 }
 
-// markIgnored marks the optional levels that the student has not reached. A level such as the one
+// markIgnored marks the optional levels that the student has not begun. A level such as the one
 // about static members has no function of its own, so every correct program answers its requests. The
-// student has reached it once the program passes one of its tests, or all earlier levels.
-func markIgnored(levels []*levelResult) {
+// student has reached it once the program passes one of its tests, or all earlier levels. Even then, it is not
+// begun as long as the program ignores instance ids.
+func (a *attempt) markIgnored(levels []*levelResult) {
 	isNext := true
 	for _, level := range levels {
 		passesAny, passesAll := false, true
@@ -93,11 +98,40 @@ func markIgnored(levels []*levelResult) {
 			passesAll = passesAll && rule.passed()
 		}
 
-		if !isNext && !passesAny && !level.Counts() && !level.Op().IsStrategy() {
-			level.ignored = true
+		if !level.Counts() && !level.Op().IsStrategy() {
+			isReached := isNext || passesAny
+			level.ignored = !isReached || a.ignoresInstanceIDs(level)
 		}
 		isNext = isNext && passesAll
 	}
+}
+
+// ignoresInstanceIDs reports whether the program fails a level only because it does not look at instance ids:
+// it answers as Kafka would without them, and its code never reads one. An attempt that has no effect gives
+// the same answers, but needs a diagnosis.
+func (a *attempt) ignoresInstanceIDs(level *levelResult) bool {
+	fails := false
+	for rule := range visible([]*levelResult{level}) {
+		for _, test := range rule.tests {
+			for _, got := range test.answers {
+				if reference.Judge(withoutInstanceIDs(got.request), got.Answer) != nil {
+					return false
+				}
+			}
+			fails = fails || test.failed()
+		}
+	}
+
+	built := a.target.Built
+	return fails && (built == nil || !built.Language.ReadsInstanceID(built.OwnFiles()))
+}
+
+func withoutInstanceIDs(req group.Request) group.Request {
+	req.Members = slices.Clone(req.Members)
+	for i := range req.Members {
+		req.Members[i].InstanceID = nil
+	}
+	return req
 }
 
 // isPlaceholder reports whether an answer is the error of a function that is not written yet. The

@@ -311,6 +311,18 @@ func (l Language) WithoutComments(source []byte) []byte {
 	return codeOf(l.MainFile(), source[:min(len(source), maxSource)])
 }
 
+var readsInstanceID = regexp.MustCompile(`(?i)(\.|::|[{,] ?)instance_?id`)
+
+// ReadsInstanceID reports whether the code in some files reads a member's instance id.
+func (l Language) ReadsInstanceID(files Files) bool {
+	for _, source := range files {
+		if readsInstanceID.Match(l.WithoutComments(source)) {
+			return true
+		}
+	}
+	return false
+}
+
 // WithEmptyComments is like WithoutComments, but keeps the line ends, so that each line keeps its number. It returns
 // source code of more than maxSource bytes as it is.
 func (l Language) WithEmptyComments(source []byte) []byte {
