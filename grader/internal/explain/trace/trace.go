@@ -12,9 +12,10 @@
 // such as "ids=[1, 2]". Package recorder lists the kinds.
 //
 // loading.go sets aside what ran before the case. visits.go turns the other events into visits, each
-// of which is one execution of a line. listing.go sets the visits beside the source code. The listing
-// shows every function that ran, whole or up to a crash, since any selection of lines might omit the
-// line with the bug. calls.go hands out the events themselves, for those who need exact counts.
+// of which is one execution of a line, and unwind.go orders those around an exception. listing.go sets
+// the visits beside the source code. The listing shows every function that ran, whole or up to a crash,
+// since any selection of lines might omit the line with the bug. calls.go hands out the events
+// themselves, for those who need exact counts.
 package trace
 
 import (
@@ -24,6 +25,7 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"time"
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
@@ -62,13 +64,16 @@ func CanRun(l submission.Language) bool { return l != submission.Other }
 // Run traces a program on a case. If tracing fails, Trace.Failure says why. Run returns nil if there
 // is no recorder for the program's language.
 func Run(ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case) *Trace {
-	const maxLines = 2000 // This is several times the length of a long sticky assignor.
+	const (
+		maxLines  = 2000        // This is several times the length of a long sticky assignor.
+		retryTime = time.Second // The student is waiting for the verdict.
+	)
 
 	if !CanRun(program.Language) {
 		return nil
 	}
 
-	t, err := run(ctx, program, limits, c)
+	t, err := run(ctx, program, limits, c, retryTime)
 	usedUp, isUsedUp := errors.AsType[usedUpAtLoad](err)
 
 	var failure string
@@ -98,14 +103,19 @@ type usedUpAtLoad struct{ at text.Place }
 
 func (usedUpAtLoad) Error() string { return "loading has used up the recording" }
 
-// run returns the trace of a run that ends with the case's answer. A nondeterministic program may
-// need several tries. With an error, the trace has only RanAtLoad.
-func run(ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case) (Trace, error) {
+// run returns the trace of a run that ends with the case's answer. With an error, the trace has only RanAtLoad.
+//
+// A program may choose its answer by chance, as a sticky assignor does if it ranges over a map in Go. So run
+// tries again until retryTime has passed. If the changing answer is the problem itself, it may take longer.
+func run(
+	ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case,
+	retryTime time.Duration,
+) (Trace, error) {
 	var t Trace
 
-	tries := 1
+	minTries := 1
 	if c.Again != nil {
-		tries = 8
+		minTries = 8
 	}
 
 	own := ownFiles(program)
@@ -124,7 +134,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		limits = program.ForHang(limits)
 	}
 
-	for range tries {
+	for try, start := 0, time.Now(); try < minTries || time.Since(start) < retryTime; try++ {
 		outputs, err := recordCase(ctx, recorded, limits, c)
 		if err != nil {
 			return t, err
@@ -168,6 +178,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		}
 		if r.stopped || endsAlike(answer, c.Got) {
 			t.Stopped, t.Listing, t.LastLine = r.stopped, r.listing(), r.lastLine()
+			r.markResumed()
 			r.unwind(r.visits)
 			t.Visits = r.shortVisits()
 			return t, nil
@@ -182,18 +193,13 @@ func recordsMain(p *student.Program, own submission.Files) bool {
 	return isRecorded || !p.UsesStarter()
 }
 
-var (
-	readsInstanceID = regexp.MustCompile(`(?i)(\.|::|[{,] ?)instance_?id`)
-	noInstanceID    = regexp.MustCompile(`, (InstanceID: nil|instance_id=None|instanceId: null), \.\.\.`)
-)
+var noInstanceID = regexp.MustCompile(`, (InstanceID: nil|instance_id=None|instanceId: null), \.\.\.`)
 
 // hideInstanceIDs removes the null instance id from each member in the events, unless the student's
 // code reads that field. Only static members need it.
 func hideInstanceIDs(l submission.Language, own submission.Files, outputs []student.Output) {
-	for _, source := range own {
-		if readsInstanceID.Match(l.WithoutComments(source)) {
-			return
-		}
+	if l.ReadsInstanceID(own) {
+		return
 	}
 	for i, output := range outputs {
 		outputs[i].Printed = noInstanceID.ReplaceAllString(output.Printed, ", ...")

@@ -113,6 +113,33 @@ func TestAnotherAnswer(t *testing.T) {
 	}
 }
 
+// Go begins the loop at any key of the map, so only some runs have the case's answer.
+func TestAnswerByChanceKeepsItsListing(t *testing.T) {
+	t.Parallel()
+	files := gradertest.Tree{"decode.go": goHeader + `
+func DecodeSubscription(b []byte) (Subscription, error) {
+	for version := range map[int16]bool{0: true, 1: true, 2: true, 3: true} {
+		return Subscription{Version: version}, nil
+	}
+	return Subscription{}, nil
+}`}
+	limits := student.DefaultLimits()
+	program, err := student.Build(t.Context(), files.Write(t, t.TempDir()), limits)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer program.Close()
+
+	c := counterexample.New(group.Request{Op: group.Decode}, group.Answer{Subscription: &group.Subscription{Version: 2}})
+	trace, err := run(t.Context(), program, limits, c, time.Minute)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := trace.Visits[1].Values; got != "version=2" {
+		t.Errorf("the loop begins with %s", got)
+	}
+}
+
 // A listing has whole functions as they were written, and every visit as it was.
 func TestListing(t *testing.T) {
 	const source = `unused = 1

@@ -46,6 +46,9 @@ type Visit struct {
 
 	// calledFrom is set in the first visit of a statement's calls, once that statement has ended.
 	calledFrom text.Place
+
+	// resumes is the generator function that goes on with this visit after a yield, or nil; see markResumed.
+	resumes *block
 }
 
 // A recording holds the information parsed from the events of one run.
@@ -340,51 +343,6 @@ func (r *recording) markInterrupted(verb string) {
 			r.visits[i].isInterrupted = true
 		}
 	}
-}
-
-// unwind moves each interrupted visit behind the visits of its calls.
-//
-// A statement that ends is listed after the functions that it calls; see takeOpenVisit. One that throws has
-// no event at its end, so its visit stands where it began. For n = take(4), a reader would learn that the line
-// throws, and only then step through take.
-func (r *recording) unwind(visits []Visit) {
-	for i := 0; i < len(visits); i++ {
-		if v := visits[i]; v.isInterrupted {
-			end := i + r.countCalled(v, visits[i+1:])
-			copy(visits[i:end], visits[i+1:])
-			visits[end] = v
-			r.unwind(visits[i:end])
-			i = end
-		}
-	}
-}
-
-// countCalled returns how many of the visits that follow an interrupted one belong to its calls. Those lie in
-// functions that have been entered since, unlike a catch block and its calls. They end with a return or a
-// throw, unlike a deferred function in Go.
-func (r *recording) countCalled(caller Visit, later []Visit) (count int) {
-	var entered []block
-	isInside := func(at text.Place) bool {
-		return slices.ContainsFunc(entered, func(b block) bool { return b.contains(at) })
-	}
-
-	for i, v := range later {
-		last, isFunction := r.functions[v.place]
-		switch {
-		case v.Request != caller.Request, v.calledFrom.IsKnown() && !isInside(v.calledFrom):
-			return count
-		case isInside(v.place):
-		case isFunction && v.kind == recorder.Entered:
-			entered = append(entered, block{first: v.place, last: last})
-		default:
-			return count
-		}
-
-		if v.isInterrupted || v.kind == recorder.Returns {
-			count = i + 1
-		}
-	}
-	return count
 }
 
 // lastLine returns the place of the last visit, or the zero Place if there is none.
