@@ -167,7 +167,8 @@ public class MusterRewriter {
             new TreeScanner<Void, Void>() {
                 @Override
                 public Void scan(Tree part, Void none) {
-                    if (part instanceof LambdaExpressionTree || part instanceof ClassTree || part instanceof CaseTree) {
+                    boolean hasOwnSteps = part instanceof LambdaExpressionTree lambda && lambda.getBody() instanceof BlockTree;
+                    if (hasOwnSteps || part instanceof ClassTree || part instanceof CaseTree) {
                         return null;
                     }
                     if (part instanceof AssignmentTree a && a.getVariable() instanceof IdentifierTree name) {

@@ -189,7 +189,8 @@ function privateReader(body, isStatic) {
   return `(o)=>[${fields.map(({ key: { name } }) => `...(#${name} in o?[["#${name}",o.#${name}]]:[])`)}]`;
 }
 
-// pathsIn returns the variables that some code mentions, each with the properties that follow it.
+// pathsIn returns the variables that some code mentions, each with the properties that follow it. Of the functions
+// in that code, it looks only into arrow functions without braces, since those may have no steps of their own.
 function pathsIn(node) {
   let properties = "";
   let root = node;
@@ -199,7 +200,11 @@ function pathsIn(node) {
 
   if (root?.type === "Identifier") return [root.name + properties];
   if (root?.type === "ThisExpression") return ["this" + properties];
-  return !node || isFunction(node) ? [] : children(node).flatMap(pathsIn);
+  if (node?.type === "ArrowFunctionExpression" && node.expression) {
+    const parameters = node.params.flatMap(pathsIn);
+    return pathsIn(node.body).filter((p) => !parameters.includes(p.split(".")[0]));
+  }
+  return !node || isFunction(node) || node.type === "MetaProperty" ? [] : children(node).flatMap(pathsIn);
 }
 
 // readBy returns the variables that a statement mentions, except where it declares them.

@@ -397,6 +397,22 @@ exports.decodeSubscription = () => { » ran
 }; »
 `,
 
+		"arrow functions in one line": `exports.decodeSubscription = () => { » ran
+  const members = [{ id: "a" }], ids = [], result = {}, m = 7; » members=[{id: "a"}] ids=[] result={} m=7
+  members.forEach((m) => ids.push(m.id)); » ids=["a"]
+  members.forEach(({ id }) => result[id] = {}); » result={a: {}}
+  if (members.some((m) => ids.every((id) => id !== m.id))) {} » false: members=[{id: "a"}] ids=["a"]
+  return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+
+		"new.target": `exports.decodeSubscription = function () { » ran
+  const isNew = () => new.target !== undefined; » ran | returns false
+  const version = Number(isNew() || new.target === 1); » version=0
+  return { version, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+
 		"a generator": `function* doubles(all) { » all=[1, 2]
   for (const n of all) { » n=1 | 2
     yield 2 * n; » yields=2 | 4
@@ -554,6 +570,21 @@ class Decode {
     static Subscription decodeSubscription(byte[] b) { » b=[00 01]
         int v = new Decode(2).size; » v=9
         return new Subscription(0, java.util.List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
+		"lambdas in one line": `import java.util.*;
+
+class Decode {
+    static int sum; »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        var names = List.of("a"); » names=["a"]
+        var result = new TreeMap<String, Integer>(); » result={}
+        names.forEach(name -> result.put(name, 1)); » result={a: 1}
+        result.forEach((name, n) -> names.forEach(other -> sum += n)); » sum=1
+        if (names.stream().anyMatch(name -> result.get(name) > 1)) {} » false: names=["a"] result={a: 1}
+        return new Subscription(0, List.of(), null); » returns {version: 0, topics: [], userData: null}
     } »
 }`,
 
@@ -746,6 +777,66 @@ function byte(b, i) {
 }
 module.exports = { decodeSubscription };
 `, "1 3 8 12 13 9 3 4 12 13! 10! 6")
+}
+
+// The generator has begun in an earlier statement, and runs dry in the one that throws.
+func TestCallerThrowsAfterItResumesAGenerator(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.py", `def decode_subscription(b):
+    source = numbers(b)
+    first = next(source)
+    try:
+        rest = [next(source) for _ in range(2)]
+    except StopIteration:
+        return 0, [], None
+def numbers(b):
+    for n in b:
+        yield n
+    done = True
+`, "1 2 8 9 10 3 9 10 11 5! 7")
+
+	checkSteps(t, "decode.js", `function decodeSubscription(b) {
+  const source = numbers(b);
+  try {
+    for (;;)
+      source.next().value.toFixed();
+  } catch {}
+  return { version: 0, topics: [], userData: null };
+}
+function* numbers(b) {
+  yield b[0];
+  b.done = true;
+}
+module.exports = { decodeSubscription };
+`, "1 2 4 9 10 5 4 11 5! 7")
+}
+
+// The loop resumes the generator, and not the statement that has thrown.
+func TestLoopResumesAGeneratorAfterAThrow(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.py", `def decode_subscription(b):
+    for n in numbers(b):
+        try:
+            last = 1 // n
+        except ZeroDivisionError:
+            pass
+    return 0, [], None
+def numbers(b):
+    yield b[0]
+    yield b[1]
+`, "1 2 8 9 2 4! 10 2 4 7")
+}
+
+func TestCallerThrowsAfterACallWithoutAReturn(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, "decode.py", `def decode_subscription(b):
+    try:
+        n = first(b) + 1
+    except TypeError:
+        return 0, [], None
+def first(b):
+    n = b[0]
+`, "1 6 7 3! 5")
 }
 
 // A step never has values from after the steps that follow it.
