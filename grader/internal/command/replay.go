@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 
+	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
@@ -24,7 +26,8 @@ type replay struct {
 
 	Correct replayAnswer `json:"correct"`
 
-	// Wrong is the program's answer. It is set only if Correct is one of several correct answers.
+	// Wrong is the program's answer. It is set only if the current rule may accept another answer than Correct.
+	// The replay of Go then fails for this answer and for an error, and leaves any other to the grader.
 	Wrong *replayAnswer `json:"wrong,omitempty"`
 }
 
@@ -35,7 +38,25 @@ type replayAnswer struct {
 }
 
 func newReplayAnswer(a group.Answer) *replayAnswer {
+	if a.Fault != nil { // Without an error, a crash would read as an empty assignment.
+		return &replayAnswer{Error: "no answer"}
+	}
 	return &replayAnswer{Subscription: a.Subscription, Assignment: a.Assignment, Error: a.Refusal}
+}
+
+// mayAskTooMuch reports whether the expected answer has a part that the student may not have reached: the fields
+// after a wrong version or wrong topics, or the entry of a member that gets nothing.
+func mayAskTooMuch(c *counterexample.Case) bool {
+	if want, got := c.Expected.Subscription, c.Got.Subscription; want != nil {
+		return got == nil || got.Version != want.Version || !slices.Equal(got.Topics, want.Topics)
+	}
+
+	for _, owned := range c.Expected.Assignment {
+		if len(owned) == 0 && c.Request.Op == group.Assign {
+			return true
+		}
+	}
+	return false
 }
 
 // saveReplay writes the first failing case that a report shows to replayFile, in place of the older case.
@@ -73,7 +94,8 @@ func saveReplay(shown *report.Report) {
 		Expected: c.Expected,
 		Correct:  *newReplayAnswer(c.Origin.Expected),
 	}
-	if c.OneOf {
+	// The replays of the other languages give no verdict, and print the expected answer best without Wrong.
+	if c.OneOf || shown.Graded.Language == submission.Go && mayAskTooMuch(c.Origin) {
 		saved.Wrong = newReplayAnswer(c.Origin.Got)
 	}
 
