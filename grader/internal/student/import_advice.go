@@ -18,6 +18,9 @@ var (
 
 	// pythonModule matches the path of a file that Python's import statement can name.
 	pythonModule = regexp.MustCompile(`^(?:[\pL_][\pL\d_]*/)*[\pL_][\pL\d_]*\.py$`)
+
+	// relativeImport matches the beginning of a line such as "from .helper import share", and captures the module.
+	relativeImport = regexp.MustCompile(`\bfrom\s*\.+\s*([\pL\w.]*?)\s*\bimport\b`)
 )
 
 const checkThePath = "Check the path in the import."
@@ -27,6 +30,10 @@ const checkThePath = "Check the path in the import."
 // of the import, if that is known.
 func (p *Program) importAdvice(message string, importer text.Place) string {
 	const typoEvery = 4 // A name is similar if at most one letter in so many differs.
+
+	if strings.Contains(message, "attempted relative import") {
+		return withoutDot(string(p.SourceLine(importer)))
+	}
 
 	m := missingModule.FindStringSubmatch(message)
 	if m == nil {
@@ -73,6 +80,21 @@ func (p *Program) importAdvice(message string, importer text.Place) string {
 	}
 	return "Check how the import spells it. " +
 		"Only the standard library and your own files can be imported, even if more is installed."
+}
+
+// withoutDot returns advice for a line with a relative import that Python has refused, or "" for any other line.
+// The files beside the main file are in no package, so an import names them without a dot.
+func withoutDot(line string) string {
+	m := relativeImport.FindStringSubmatch(line)
+	if m == nil {
+		return ""
+	}
+
+	plain := "import"
+	if module := m[1]; module != "" {
+		plain = "from " + module + " import"
+	}
+	return "Drop the dot: write " + text.Quote(plain) + " in place of " + text.Quote(m[0]) + "."
 }
 
 // filesFor returns the names of those p.Files among which to look for a module. Python reports a dotted name

@@ -58,6 +58,22 @@ func TestImportAdvice(t *testing.T) {
 	}
 }
 
+func TestRelativeImport(t *testing.T) {
+	const message = "ImportError: attempted relative import with no known parent package"
+
+	for line, want := range map[string]string{
+		"from .helper import share":   `write "from helper import" in place of "from .helper import".`,
+		"    from .lib.bits import (": `write "from lib.bits import" in place of "from .lib.bits import".`,
+		"from ..importer import *":    `write "from importer import" in place of "from ..importer import".`,
+		"from . import helper":        `write "import" in place of "from . import".`,
+	} {
+		p := Program{Language: submission.Python, Files: submission.Files{"assign.py": []byte(line)}}
+		if got := p.importAdvice(message, text.Place{File: "assign.py", Line: 1}); got != "Drop the dot: "+want {
+			t.Errorf("%s: got %s", line, got)
+		}
+	}
+}
+
 // checkImportAdvice takes the names of the program's files with commas between them.
 func checkImportAdvice(t *testing.T, l submission.Language, message, files, importer, want string) {
 	t.Helper()
