@@ -168,11 +168,16 @@ func (d *decision) write(from, to entry, r result) {
 }
 
 // stay changes the entry of a cell, but not its value. No download can show such a change, as when a set hides
-// what the program earns. So the base does not rise, unless Muster takes over somebody else's score.
+// what the program earns. So the base does not rise, unless Muster takes over somebody else's score, or the
+// earlier base no longer gives the value: 20 of 25 may have become 20 of 20, which a later run must keep.
 func (d *decision) stay(from, to entry, r result) {
 	d.reason = whyUnchanged(to, r)
-	if isTakenOver := from.Owner != to.Owner && !from.isScore(); !isTakenOver {
-		to.base = lowestBase(r, to, from).on(r)
+
+	lowest := lowestBase(r, to, from).on(r)
+	adjusted, _ := r.adjust(lowest.Score)
+	isTakenOver := from.Owner != to.Owner && !from.isScore()
+	if wouldFall := to.isMusters(r) && adjusted.isBelow(to.Value); !isTakenOver && !wouldFall {
+		to.base = lowest
 	}
 
 	if d.action == repeat {

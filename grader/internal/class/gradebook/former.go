@@ -76,11 +76,14 @@ func (h History) withFormer(last result) History {
 // withReturned returns h after a change of the scale. A person's score that lies under another value is
 // then at least what it has been on the new scale. base.on does the same for Muster's scores.
 func (h History) withReturned(last, now result) History {
-	return h.withEach(func(key string, e *entry) {
+	return h.withEach(func(_ string, e *entry) {
 		if now.Maximum != last.Maximum {
 			e.EnteredPast.Points = 0
 		}
-		if former, ok := e.EnteredPast.Former.above(e.Entered, now); ok && h.Rows[key].hidesEntered(*e) {
+
+		// withFormer has noted whether the score is hidden. Once it is converted, it may equal the value above it.
+		isHidden := e.EnteredPast.Original.Score != empty
+		if former, ok := e.EnteredPast.Former.above(e.Entered, now); ok && isHidden {
 			e.Entered, e.EnteredPast.Points = former.Score, former.Points
 		}
 	})

@@ -195,3 +195,22 @@ func TestRestoredNamesAConvertedScore(t *testing.T) {
 		})
 	}
 }
+
+// Converted there and back, the 1.63 becomes 1.5, which is also the score that lies above it.
+func TestHiddenScoreReturnsFromTheValueOfItsSet(t *testing.T) {
+	m := writtenTerm(t, canvasSite)
+	m.enter(1, "1.63")
+	row := termRow{id: 1, verb: "set", amount: 1.5}
+	m.add(row)
+	m.settle()
+
+	m.setMaximum(change{maximum: 100, worth: 109})
+	m.run(Permissions{})
+	m.setMaximum(change{maximum: 20, worth: 100})
+	m.settle()
+	m.expect("1.5")
+
+	m.delete(row)
+	m.step()
+	m.expect("1.63")
+}

@@ -201,9 +201,12 @@ func (m *term) checkSkipped() {
 }
 
 // checkMistakenRun checks that a run which is not imported raises nobody, not even once the rows are deleted.
+//
+// A cell is exempt if the mistaken run gives it the very number that it has, and the correct run another. There is
+// nothing to import for it, so the term looks like one of checkRegrade, in which that score must not fall.
 func (m *term) checkMistakenRun() {
 	correct := m.fork()
-	correct.run(Permissions{})
+	correctPlan := correct.run(Permissions{})
 	mistaken := correct.fork()
 	for id := 1; id <= siteSize; id++ {
 		mistaken.earned[nameOf(id)] = m.worth
@@ -212,17 +215,59 @@ func (m *term) checkMistakenRun() {
 		correct.upload(0)
 		mistaken.upload(0)
 	}
-	mistaken.run(Permissions{})
+	mistakenPlan := mistaken.run(Permissions{})
 	mistaken.earned = correct.earned
+
+	checked := slices.DeleteFunc(m.present(), func(id int) bool {
+		keeps := func(p *Plan) bool { return valueOf(p.StandingOf(nameOf(id)).Cell) == value(mistaken.site.cell(id)) }
+		return keeps(mistakenPlan) && !keeps(correctPlan)
+	})
 
 	for _, m := range []*term{correct, mistaken} {
 		m.settle()
 		m.rows = nil
 		m.settle()
 	}
-	for _, id := range m.present() {
+	for _, id := range checked {
 		if mistaken.site.scores[id] > correct.site.scores[id] {
 			m.t.Fatalf("the mistaken run has raised s%d from %s", id, correct.site.cell(id))
+		}
+	}
+}
+
+// checkRegrade checks that no score falls between two runs on one scale and with the same rows. The first may
+// follow a change through which a cell can keep its number, although the program's share has grown.
+func (m *term) checkRegrade() {
+	const dropped = 25 // A rule with so many points leaves the course.
+
+	m = m.fork()
+	m.settle()
+	switch rapid.SampledFrom([]string{"nothing", "a rule is dropped", "a late upload"}).Draw(m.random, "change") {
+	case "a rule is dropped":
+		worth := m.worth - dropped
+		m.setMaximum(change{maximum: hundredths(m.site.maximum * float64(worth) / float64(m.worth)), worth: worth})
+	case "a late upload":
+		id := m.student()
+		m.earned[nameOf(id)] = 100
+		m.add(termRow{id: id, verb: "deduct", amount: dropped, unit: "%"})
+	}
+
+	var before *site
+	for range 2 {
+		for name, n := range m.earned {
+			m.earned[name] = min(n, m.worth)
+		}
+		before = m.site.clone()
+		m.run(Permissions{})
+		m.upload(0)
+		for id := 1; id <= siteSize; id++ {
+			m.grade(id)
+		}
+	}
+
+	for _, id := range m.present() {
+		if hundredths(m.site.scores[id]) < hundredths(before.scores[id]) {
+			m.t.Fatalf("s%d falls from %s to %s", id, before.cell(id), m.site.cell(id))
 		}
 	}
 }
@@ -255,6 +300,7 @@ func (m *term) checkMaximum() {
 			m.t.Fatalf("s%d has %s, and the question names %v", id, unchanged.site.cell(id), asked)
 		case !isMusters || isIn(id, o.Skipped):
 		case old.worth > 100 && old.site.cell(id) != old.program(id): // The score may be from a smaller course.
+		case got > factor*old.site.scores[id] && m.hadOnThisScale(id, got):
 		case !isNear(got, max(m.share(id), factor*old.site.scores[id])):
 			m.t.Fatalf("the %s of s%d becomes %v", old.site.cell(id), id, got)
 		case old.site.cell(id) == old.program(id) && c.worth == old.worth && m.site.cell(id) != m.program(id):
@@ -263,14 +309,32 @@ func (m *term) checkMaximum() {
 	}
 }
 
+// hadOnThisScale reports whether the scale has returned, and a student had at least a score on it without rows.
+func (m *term) hadOnThisScale(id int, score float64) bool {
+	then := m.left[m.scale()]
+	if then == nil {
+		return false
+	}
+
+	then = then.fork()
+	then.rows, then.site.gone[id] = nil, false
+	then.settle()
+	return hundredths(score) <= hundredths(then.site.scores[id])
+}
+
 // checkReturn checks that nobody loses by changes of the maximum and the course that are undone, whatever
 // the programs earn meanwhile. That also holds for the scores that come back when the rows are deleted.
+//
+// One term is exempt. If a file is not imported and the site then rescales, its new scores can round to the old
+// ones. The download is then the same as if the file was imported, and a person has set back the one cell that
+// differs. That cell must stay, and be listed.
 func (m *term) checkReturn() {
 	unchanged := m.fork()
 	before := unchanged.settle()
 
 	m = unchanged.fork()
 	rescales := m.site.isMoodle() && m.chance("the site rescales")
+	mayLookImported := false
 	for range rapid.IntRange(1, 3).Draw(m.random, "changes") {
 		c := m.randomMaximum()
 		if c.rescales = rescales; m.chance("the maximum stays") {
@@ -280,16 +344,21 @@ func (m *term) checkReturn() {
 		m.regrade()
 		if m.run(Permissions{}); m.chance("import") {
 			m.upload(0)
+		} else {
+			mayLookImported = rescales
 		}
 	}
 	m.setMaximum(change{maximum: unchanged.site.maximum, worth: unchanged.worth, rescales: rescales})
 	m.rows, m.earned = unchanged.rows, unchanged.earned
 
 	for range 2 {
-		unchanged.settle()
-		m.settle()
+		// An orphaned cell has no score of its own to compare with.
+		orphaned, skipped := unchanged.settle().Outcome.Orphaned, m.settle().Outcome.Skipped
 		for _, id := range m.present() {
 			isMusters := before.StandingOf(nameOf(id)).Tags == nil
+			if isIn(id, orphaned) || mayLookImported && isIn(id, skipped) {
+				continue
+			}
 			if isMusters && hundredths(m.site.scores[id]) < hundredths(unchanged.site.scores[id]) {
 				m.t.Fatalf("s%d has %s in place of %s", id, m.site.cell(id), unchanged.site.cell(id))
 			}

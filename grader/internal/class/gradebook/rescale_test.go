@@ -366,3 +366,43 @@ func details(remarks []Remark) []string {
 	}
 	return all
 }
+
+// s1 and s2 fail a rule of 20 points, which is dropped. Their cells keep their numbers.
+func TestScoreThatKeepsItsNumberIsNotLowered(t *testing.T) {
+	for _, kind := range siteKinds {
+		m := writtenTerm(t, kind)
+		m.site.maximum, m.worth = 25, 125
+		m.add(termRow{id: 2, verb: "deduct", amount: 20, unit: "%"})
+		m.step()
+		m.expect("20", "16")
+
+		m.setMaximum(change{maximum: 20, worth: 100})
+		m.step()
+		m.expect("20", "16")
+
+		m.earned["s1"], m.earned["s2"] = 75, 75
+		o := m.step().Outcome
+		m.expect("20", "16")
+		if o.Lowered != nil || !isIn(1, o.NotLowered) || !isIn(2, o.NotLowered) {
+			t.Errorf("%s: %v are lowered, and %v are not", kind, o.Lowered, o.NotLowered)
+		}
+
+		m.run(Permissions{Lower: true})
+		m.upload(0)
+		m.expect("15", "12")
+	}
+}
+
+// A late upload earns just what its deduction takes away.
+func TestScoreThatKeepsItsNumberUnderANewRowIsNotLowered(t *testing.T) {
+	m := writtenTerm(t, canvasSite)
+	m.earned["s1"] = 80
+	m.step()
+
+	m.earned["s1"] = 100
+	m.add(termRow{id: 1, verb: "deduct", amount: 20, unit: "%"})
+	m.step()
+	m.earned["s1"] = 90
+	m.step()
+	m.expect("16")
+}

@@ -55,7 +55,18 @@ type term struct {
 
 	// hadRow marks the students whom a download has had.
 	hadRow map[int]bool
+
+	// left has the term as it was when it last left each scale.
+	left map[termScale]*term
 }
+
+// A termScale is what the assignment and the course are worth.
+type termScale struct {
+	maximum float64
+	worth   int
+}
+
+func (m *term) scale() termScale { return termScale{m.site.maximum, m.worth} }
 
 // A termRow is an adjustment. Its number is its reason.
 type termRow struct {
@@ -95,7 +106,7 @@ func TestRandomTerms(t *testing.T) {
 func newTerm(t rapid.TB, kind siteKind) *term {
 	return &term{
 		t: t, site: newSite(kind), history: []byte("{}"), worth: 100, earned: points{}, received: map[string]string{},
-		byHand: map[int]float64{}, usedSets: map[int]bool{}, hadRow: map[int]bool{},
+		byHand: map[int]float64{}, usedSets: map[int]bool{}, hadRow: map[int]bool{}, left: map[termScale]*term{},
 	}
 }
 
@@ -116,7 +127,7 @@ func (m *term) play(random *rapid.T) {
 		"check a bonus": m.checkBonus, "check undoing": m.checkUndo, "check the result": m.checkResult,
 		"check skipping": m.checkSkipped, "check a mistaken run": m.checkMistakenRun,
 		"check a maximum": m.checkMaximum, "check the offers": m.checkOffers, "check the pages": m.checkPages,
-		"check a return": m.checkReturn,
+		"check a return": m.checkReturn, "check a regrade": m.checkRegrade,
 	} {
 		actions[name] = func(*rapid.T) { step() }
 	}
@@ -148,7 +159,7 @@ func (m *term) fork() *term {
 	c.indent += "    "
 	c.site, c.rows, c.earned = m.site.clone(), slices.Clone(m.rows), maps.Clone(m.earned)
 	c.byHand, c.usedSets = maps.Clone(m.byHand), maps.Clone(m.usedSets)
-	c.received, c.hadRow = maps.Clone(m.received), maps.Clone(m.hadRow)
+	c.received, c.hadRow, c.left = maps.Clone(m.received), maps.Clone(m.hadRow), maps.Clone(m.left)
 	return &c
 }
 
@@ -259,6 +270,8 @@ func (m *term) randomMaximum() change {
 
 // setMaximum makes a change. The instructor converts the amounts of the rows.
 func (m *term) setMaximum(c change) {
+	m.left[m.scale()] = m.fork()
+
 	factor := c.maximum / m.site.maximum
 	for i, row := range m.rows {
 		if row.unit == "" {
