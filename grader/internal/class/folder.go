@@ -67,7 +67,8 @@ func (s *Store) readEarlier() error {
 	return err
 }
 
-// Lock keeps other runs out of the store, until Close is called or the process ends.
+// Lock keeps other runs out of the store, until Close is called or the process ends. It also closes the results
+// to other accounts, since a copy or a download of them has lost its modes.
 func (s *Store) Lock() error {
 	s.locked = flock.New(s.path(lockFile))
 	if isLocked, err := s.locked.TryLock(); err != nil {
@@ -75,7 +76,22 @@ func (s *Store) Lock() error {
 	} else if !isLocked {
 		return s.otherRun()
 	}
+
+	closeToOthers(s.path(summary.StudentsFolder))
+	if s.hasOnlyResults(ignoreFile, QuizFolder) {
+		closeToOthers(s.Dir)
+	}
 	return nil
+}
+
+// closeToOthers takes all permissions on a folder from the accounts outside its group. Tutors may rely on those of
+// the group. A folder that another account has made for the results stays as it is.
+func closeToOthers(dir string) {
+	const others = 0o007
+
+	if info, err := os.Stat(dir); err == nil {
+		_ = os.Chmod(dir, info.Mode()&^others)
+	}
 }
 
 func (s Store) otherRun() error {
@@ -113,8 +129,7 @@ func (s Store) foreignFile() string {
 }
 
 // prepareFolder creates and locks the folder, unless Open has locked it. It hides the results from Git, so that
-// an instructor who grades in a clone does not commit the scores and the seed. A folder that holds nothing else
-// is also closed to other accounts, at its first run.
+// an instructor who grades in a clone does not commit the scores and the seed.
 func (s *Store) prepareFolder() error {
 	if s.locked != nil {
 		return s.hideFromGit(false)
@@ -131,9 +146,6 @@ func (s *Store) prepareFolder() error {
 		return s.otherRun()
 	}
 
-	if s.hasOnlyResults() {
-		_ = os.Chmod(s.Dir, privateFolder) // This fails for a folder that another account has made for the results.
-	}
 	if err := s.hideFromGit(true); err != nil {
 		return err
 	}
@@ -169,11 +181,12 @@ func (s Store) hideFromGit(isFirstRun bool) error {
 	return report.SaveBytes(s.path(ignoreFile), fmt.Append(rules, heading, patterns, "\n"))
 }
 
-// hasOnlyResults reports whether the folder has no other file, such as a .gitignore.
-func (s Store) hasOnlyResults() bool {
+// hasOnlyResults reports whether the folder has no other file, such as a .gitignore. After the first run, the
+// names in more count as results too.
+func (s Store) hasOnlyResults(more ...string) bool {
 	results := beforeResults
 	if s.isUsed() { // Otherwise even a seed.txt may be the user's.
-		results = slices.Concat(results, resultNames)
+		results = slices.Concat(results, resultNames, more)
 	}
 
 	entries, err := os.ReadDir(s.Dir)

@@ -30,6 +30,7 @@ import (
 //	history.json            a history
 //	muster-journal.txt      a journal
 //	part-1-of-1.json        a Manifest
+//	quiz/                   see package quiz
 //	submissions/NAME.json   a record
 //	submissions/NAME.html   the student's page
 //	submissions/NAME.md     the student's note
@@ -53,6 +54,9 @@ const (
 	lockFile        = ".lock"
 	ignoreFile      = ".gitignore"
 )
+
+// QuizFolder is the name of the quiz's folder among the results.
+const QuizFolder = "quiz"
 
 // classFiles are the outputs that cover the whole class and are meant for the instructor.
 var classFiles = []string{summary.GradebookFile, summary.FeedbackFile, summary.PageFile, spreadsheetFile}

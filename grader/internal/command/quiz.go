@@ -67,7 +67,7 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	}
 	defer store.Close()
 
-	dir := filepath.Join(c.out, quiz.Folder)
+	dir := filepath.Join(c.out, class.QuizFolder)
 	if err := quiz.CheckFolder(dir); err != nil {
 		return err
 	}

@@ -17,9 +17,6 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Folder is the name of the quiz's folder among the results.
-const Folder = "quiz"
-
 // Files has the paths of what Save has written.
 type Files struct {
 	Sheets, Key string
