@@ -48,6 +48,23 @@ func (r *Register) hasLeft(upload string) bool {
 	return slices.ContainsFunc(r.ofUpload[upload], func(s *Student) bool { return s.HasLeft })
 }
 
+// incompleteTeams marks the uploads of the teams that have a member with a row, and a known one without. The
+// download may merely be filtered, and the platform then still gives that member the team's page.
+func (r *Register) incompleteTeams() map[string]bool {
+	isIncomplete := map[string]bool{}
+	for _, s := range r.students {
+		if s.HasLeft && s.Upload == "" {
+			isIncomplete[r.lastUploadOf(s)] = true
+		}
+	}
+	for _, u := range r.Uploads {
+		if len(u.Students) > len(r.ofUpload[u.Name]) {
+			isIncomplete[u.Name] = true
+		}
+	}
+	return isIncomplete
+}
+
 // accountForLeft enters who has left, and the other uploads that have no row.
 func (a *accountant) accountForLeft() {
 	// maxLeaving is how many students may leave at once before a filtered download is the likelier cause.

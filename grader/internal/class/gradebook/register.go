@@ -46,6 +46,9 @@ type Register struct {
 	// unused has the adjustments of students who have left.
 	unused []Adjustment
 
+	// lacksMember is the result of incompleteTeams.
+	lacksMember map[string]bool
+
 	// isWithheld is keyed by the names of the uploads. withheldBy is pastAdjustments.Withheld for the next run.
 	isWithheld map[string]bool
 	withheldBy map[string][]export.Upload
@@ -67,6 +70,7 @@ func NewRegister(c Class, adjustments []Adjustment) (*Register, error) {
 	}
 	r.students = listStudents(slices.Concat(rows, c.whoHasLeft(rows)), c.Uploads, c.Book == nil)
 	r.directory = newDirectory(r.students)
+	r.lacksMember = r.incompleteTeams()
 
 	if c.Book != nil && c.Book.worksheet != nil {
 		r.addTeamNumbers()

@@ -124,6 +124,9 @@ type result struct {
 
 	// points is what the course is worth.
 	points int
+
+	// isOverruled is true if the cell would not take a score, so that the steps of adjust must promise none.
+	isOverruled bool
 }
 
 // has reports whether an adjustment has one of the verbs.
@@ -161,9 +164,9 @@ func (r result) adjust(base value) (score value, steps []string) {
 }
 
 // apply returns a score after one adjustment, and a sentence that says how it has changed.
-func (s Scale) apply(a Adjustment, before value) (value, string) {
+func (r result) apply(a Adjustment, before value) (value, string) {
 	score, hasScore := before.number()
-	points, amount := a.amount, s.format(plain(a.amount))
+	points, amount := a.amount, r.format(plain(a.amount))
 	if a.isPercent {
 		points, amount = score*a.amount/100, amount+"%"
 	}
@@ -180,9 +183,12 @@ func (s Scale) apply(a Adjustment, before value) (value, string) {
 		words, score = "Minus "+amount, score-points
 	}
 
-	if !hasScore {
+	switch {
+	case !hasScore && r.isOverruled:
+		return empty, words + "."
+	case !hasScore:
 		return empty, words + ", once a program is graded."
 	}
 	after := plain(max(0, round(score, decimals)))
-	return after, words + ", which makes " + s.format(after) + "."
+	return after, words + ", which makes " + r.format(after) + "."
 }

@@ -77,10 +77,16 @@ func (p *Plan) StandingOf(upload string) Standing {
 	if shared.HasLeft { // Nobody has checked their amounts against the scale, and they get no score.
 		shared.Steps = nil
 	}
-	shared.Words = p.wordsFor(first, shared, haveSameSteps)
+
+	// Nothing is known to be the same for a member without a row, so the page has only what the program earns.
+	onPage := shared
+	if p.register.lacksMember[upload] {
+		onPage.Cell, onPage.Steps, shared.Steps, haveSameSteps = "", nil, nil, false
+	}
+	shared.Words = p.wordsFor(first, onPage, haveSameSteps)
 
 	g := p.grades[upload]
-	isOtherScore := shared.Steps != nil || shared.Cell != "" && !p.isExplained(first)
+	isOtherScore := onPage.Steps != nil || onPage.Cell != "" && !p.isExplained(first)
 	isOtherScale := p.register.scale.Maximum != float64(g.Of)
 	shared.DiffersFromTests = shared.Words != "" && g.Of > 0 && (isOtherScore || isOtherScale)
 	return shared
@@ -169,20 +175,32 @@ func (p *Plan) stepsOf(s *Student) []string {
 		base = d.base
 		steps = append(steps, "The earlier score of "+r.format(base)+" is kept.")
 	}
+	r.isOverruled = d.due == empty && p.staysWhateverIsEarned(s)
 	_, adjusted := r.adjust(base)
 	steps = append(steps, adjusted...)
 
+	const doesNotReplace = "It does not replace what the gradebook has."
 	switch {
 	case r.has(withhold):
 		return append(steps, "The result is withheld.")
-	case d.due == empty: // The cell may still have a score that a person has entered.
+	case r.isOverruled:
+		return append(steps, doesNotReplace)
+	case d.due == empty:
 		return steps
 	}
 	steps = append(steps, "The result is "+r.inPoints(d.due)+".")
 	if !d.isDue() && s.hasRow {
-		steps = append(steps, "It does not replace what the gradebook has.")
+		steps = append(steps, doesNotReplace)
 	}
 	return steps
+}
+
+// staysWhateverIsEarned reports whether a student's cell would not take the score of a graded program, as if a
+// tutor has filled it.
+func (p *Plan) staysWhateverIsEarned(s *Student) bool {
+	graded := p.resultOf(s)
+	graded.program = plain(graded.Maximum)
+	return s.hasRow && !s.has(withhold) && !p.decide(s, graded).isMusters
 }
 
 // commentFor returns a student's comment in the gradebook, or "" if the one that is there must stay.

@@ -134,13 +134,44 @@ func TestCommentOnUngradedWork(t *testing.T) {
 	for id, want := range map[int]string{
 		1: "Your score is 14 of 20 points." + byInstructor,
 		2: "Your score is 14 of 20 points." + byInstructor +
-			" No program was graded. Minus 2, once a program is graded. Reason: row 0.",
+			" No program was graded. Minus 2. Reason: row 0. It does not replace what the gradebook has.",
 		3: "Your score is 14 of 20 points." + byInstructor,
 		4: "Your score is 20 of 20 points." + byInstructor + " " + handIn,
 	} {
 		if got := m.site.comments[id]; got != want {
 			t.Errorf("s%d reads %q, want %q", id, got, want)
 		}
+	}
+}
+
+// Only a cell that would take the score of a program is promised an adjustment of it.
+func TestAdjustmentOfUngradedWork(t *testing.T) {
+	const (
+		headings = "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded\n"
+		promised = "No program was graded. Minus 2, once a program is graded."
+		stays    = "No program was graded. Minus 2. It does not replace what the gradebook has."
+	)
+	class := roster(export.Moodle, fromMoodle("Ann", "1"))
+
+	for cell, want := range map[string]string{
+		",20.00,Yes": promised, "0,20.00,Yes": promised, "14,20.00,Yes": stays, ",20.00,No": stays, "EX,20.00,Yes": stays,
+	} {
+		plan := run{rows: "Ann,deduct,2,\n"}.fill(t, headings+"Participant 1,Ann,,"+cell+",-,-\n", Options{}, class, nil)
+		if got := sentences(plan.StandingOf("Ann").Steps); got != want {
+			t.Errorf("%s: got %q", cell, got)
+		}
+	}
+}
+
+// The export names both members, and no download has had the row of Bob.
+func TestTeamWithAMemberWhoNeverHadARow(t *testing.T) {
+	team := export.Upload{Name: "Red", Students: []export.Student{{Name: "Ann", ID: "1"}, {Name: "Bob", ID: "2"}}}
+	class := roster(export.Gradescope, team)
+	options := Options{ID: "id", Grade: "lab", Maximum: 100}
+
+	plan := run{rows: "1,add,2,ill\n"}.fill(t, "id,lab\n1,\n", options, class, points{"Red": 80})
+	if got := plan.StandingOf("Red"); got.Words != "Your program earns 80 of 100 points." || got.Steps != nil {
+		t.Errorf("got %+v", got)
 	}
 }
 

@@ -40,6 +40,18 @@ func (e Entry) remark(detail string) gradebook.Remark {
 	return gradebook.Remark{Name: e.ShownName, Detail: detail, Upload: e.Name, Adjustments: e.Adjustments}
 }
 
+// cellInWords returns a sentence on the score that the students of an upload have, and a space after it. It returns
+// "" if they have none.
+func (e Entry) cellInWords() string {
+	switch {
+	case e.CellsDiffer:
+		return "The members have different scores. "
+	case e.Cell != "":
+		return "The score is " + text.EscapeLine(e.Cell) + ". "
+	}
+	return ""
+}
+
 // Concerns returns the concerns that apply to at least one student or file. Those that put many scores
 // in doubt come first, and then the students without a score.
 func (c *Class) Concerns() []concern {
@@ -48,7 +60,7 @@ func (c *Class) Concerns() []concern {
 	const aboutLateWork = "Muster deducts points only for a row in " + AdjustmentsFile + "."
 
 	var (
-		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
+		notGraded = concern{Title: "Not graded", Why: "This run writes no 0 for their uploads."}
 		untimely  = concern{Title: "Late or not submitted", Why: aboutLateWork}
 		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission."}
 		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
@@ -78,7 +90,7 @@ func (c *Class) Concerns() []concern {
 		switch {
 		case e.Verdict == report.SetByHand:
 		case e.Verdict == report.NotGraded:
-			notGraded.add(e, cmp.Or(e.GraderError, e.Next))
+			notGraded.add(e, e.cellInWords()+cmp.Or(e.GraderError, e.Next))
 		case e.Verdict == report.Broken:
 			broken.add(e, e.Next)
 		case !e.Started && (e.Work == nil || e.Work.Ignored == nil): // Otherwise the work may be misplaced.

@@ -191,7 +191,7 @@ func TestOnlyLateWorkIsOfferedADeduction(t *testing.T) {
 
 	page := written(t, WriteHTML, c)
 	if !strings.Contains(page, "Late or not submitted: 3") || !strings.Contains(page, "Deduct points: 2 rows") ||
-		strings.Contains(page, "dan,deduct") {
+		strings.Contains(page, "dan,deduct") || !strings.Contains(page, "a row with <code>add,0</code>") {
 		t.Error(page)
 	}
 }
