@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/text"
@@ -26,7 +27,7 @@ var loosen = strings.NewReplacer(
 // It returns "" if quotes are not all that the sentence lacks.
 func withQuotes(steps []Step, sentence string) string {
 	for _, s := range steps {
-		quoted := quoteGroups(compile(loosen.Replace(s.pattern.String())), sentence)
+		quoted := quoteGroups(s.loosePattern(), sentence)
 		if !s.pattern.MatchString(quoted) {
 			continue
 		}
@@ -39,6 +40,8 @@ func withQuotes(steps []Step, sentence string) string {
 	}
 	return ""
 }
+
+func (s Step) loosePattern() *regexp.Regexp { return compile(loosen.Replace(s.pattern.String())) }
 
 // quoteGroups returns a sentence with quotes around the values that the named groups of a loose pattern
 // match. It returns "" if the pattern does not match.
@@ -54,7 +57,9 @@ func quoteGroups(loose *regexp.Regexp, sentence string) string {
 		start, end := bounds[2*i], bounds[2*i+1]
 		value := sentence[start:end]
 		switch group {
-		case "name", "bytes":
+		case "name":
+			value = quoteName(value)
+		case "bytes":
 			value = quoteValue(value)
 		case "names":
 			value = quoteList(value)
@@ -70,19 +75,33 @@ func quoteGroups(loose *regexp.Regexp, sentence string) string {
 // listItem matches one name of looseNames, with the comma after it.
 var listItem = regexp.MustCompile(`(` + looseName + `)(?:, ?|$)`)
 
-// quoteList puts each name of a list into quotes. It leaves "none" and "nothing" as they are, the latter
-// even with a typo, since these words are meant for another step.
+// quoteList puts each name of a list into quotes.
 func quoteList(list string) string {
-	word := strings.ToLower(list)
-	if _, isNothing := distanceWithin(word, "nothing", 1); isNothing || word == "none" {
-		return list
-	}
-
 	var names []string
 	for _, item := range listItem.FindAllStringSubmatch(list, -1) {
-		names = append(names, quoteValue(item[1]))
+		names = append(names, quoteName(item[1]))
 	}
 	return strings.Join(names, ", ")
+}
+
+// plainName matches a name of the characters that Kafka allows, with any quotes. At its ends, a dot or a hyphen
+// is more likely to be punctuation.
+var plainName = regexp.MustCompile(`^["']?\w(?:[\w.-]*\w)?["']?$`)
+
+// quoteName is like quoteValue, but leaves a word as it is if quotes might change its meaning, as with
+// [orders] or null.
+func quoteName(word string) string {
+	if !plainName.MatchString(word) || meansNone(word) {
+		return word
+	}
+	return quoteValue(word)
+}
+
+// meansNone reports whether a word says that there is no value. For "nothing", it allows a typo.
+func meansNone(word string) bool {
+	word = strings.ToLower(word)
+	_, isNothing := distanceWithin(word, "nothing", 1)
+	return isNothing || slices.Contains([]string{"none", "empty", "null", "nil", "[]"}, word)
 }
 
 // quoteValue puts a value into double quotes, in place of any single ones.

@@ -50,16 +50,16 @@ func TestEachStepWithAnyQuotesMissing(t *testing.T) {
 func TestQuotesAreAddedToTheAuthorsValues(t *testing.T) {
 	for line, want := range map[string]string{
 		`And member "web-2" subscribes to clicks`:    `Given member "web-2" subscribes to "clicks"`,
-		`* member 7 subscribes to a.b, "c, d", é_1`:  `Given member "7" subscribes to "a.b", "c, d", "é_1"`,
-		`* member 'it's' subscribes to 'a', "'b'"`:   `Given member "it's" subscribes to "a", "'b'"`,
+		`* member 7 subscribes to a.b, "c, d", e_1`:  `Given member "7" subscribes to "a.b", "c, d", "e_1"`,
+		`* member 'null' subscribes to 'a', "'b'"`:   `Given member "null" subscribes to "a", "'b'"`,
 		`* member "Ann Lee" subscribes to clothing`:  `Given member "Ann Lee" subscribes to "clothing"`,
 		`* member m subscribes to a,b`:               `Given member "m" subscribes to "a", "b"`,
-		`* member "" subscribes to $1, %s`:           `Given member "" subscribes to "$1", "%s"`,
+		`* member "" subscribes to "$1", "%s", a`:    `Given member "" subscribes to "$1", "%s", "a"`,
 		`* member to subscribes to "nothing"`:        `Given member "to" subscribes to "nothing"`,
 		`* member m owns partitions 0, 2-3 of of`:    `Then member "m" owns partitions 0, 2-3 of "of"`,
 		`* with the mistake the user data is 78 *24`: `But with the mistake the user data is "78 *24"`,
 
-		"* member \x1b[2J owns nothing": `Then member "\x1b[2J" owns nothing`,
+		"* member \"\x1b[2J\" subscribes to a": `Given member "\x1b[2J" subscribes to "a"`,
 	} {
 		if got := adviceFor(t, line); got != "did you mean:\n"+want {
 			t.Errorf("%s: got %s", line, got)
@@ -78,6 +78,36 @@ func TestStepThatLacksMoreThanQuotes(t *testing.T) {
 		`Then the user data is nul`:                `Then the user data is null`,
 		`Then the bytes are rejected`:              `Then the bytes are refused`,
 		`Given topic "t" has four partitions`:      `Given topic "orders" has 7 partitions`,
+	} {
+		if got := adviceFor(t, line); got != "did you mean:\n"+want {
+			t.Errorf("%s: got %s", line, got)
+		}
+	}
+}
+
+// With quotes, each of these would mean something else. The advice is the example of the step that is meant.
+func TestSuggestionKeepsTheMeaning(t *testing.T) {
+	const (
+		subscribes = `Given member "consumer-1" subscribes to "orders", "payments"`
+		idle       = `Given member "consumer-1" subscribes to nothing`
+		noTopics   = `Then there are no topics`
+	)
+	for line, want := range map[string]string{
+		`Given member "m" subscribes to [orders, payments]`: subscribes,
+		`Given member "m" subscribes to (orders)`:           subscribes,
+		`Given member "m" subscribes to orders;payments`:    subscribes,
+		`Given member "m" subscribes to orders.`:            subscribes,
+		"Given member `m` subscribes to `orders`":           subscribes,
+		"Given member `m` subscribes to nothing":            idle,
+		`Given member "m" subscribes to []`:                 idle,
+		`Given member "m" subscribes to null`:               idle,
+		`Then the topics are [a, b]`:                        `Then the topics are "a", "b"`,
+		`Then the topics are []`:                            noTopics,
+		`Then the topics are empty`:                         noTopics,
+		`Then the topics are NULL`:                          noTopics,
+
+		`Given static member "m" with instance id null subscribes to "a"`: `Given static member "c3" ` +
+			`with instance id "i0" subscribes to "orders"`,
 	} {
 		if got := adviceFor(t, line); got != "did you mean:\n"+want {
 			t.Errorf("%s: got %s", line, got)

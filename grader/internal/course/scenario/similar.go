@@ -20,14 +20,18 @@ const shapePenalty = 8
 // of its example. It returns "" if no step is similar enough.
 func similarStep(steps []Step, unknown *godog.Step) string {
 	sentence, isWrong := strings.CutPrefix(unknown.Text, mistakePrefix)
+	last := sentence[strings.LastIndexByte(sentence, ' ')+1:]
+	if sentence == "the topics are "+last && meansNone(last) {
+		sentence = "there are no topics" // By its letters, it would be closer to a step about the user data.
+	}
 	written := values.ReplaceAllString(sentence, "_")
 
 	best := ""
 	least := math.MaxInt
 	for _, s := range steps {
 		example, _, _ := strings.Cut(s.Example, "\n")
-		_, sentence, _ := strings.Cut(example, " ")
-		known := values.ReplaceAllString(sentence, "_")
+		_, words, _ := strings.Cut(example, " ")
+		known := values.ReplaceAllString(words, "_")
 
 		distance, near := distanceWithin(written, known, max(len(written), len(known))/2)
 		if !strings.HasPrefix(example, keywords[unknown.Type]) {
@@ -38,6 +42,9 @@ func similarStep(steps []Step, unknown *godog.Step) string {
 		}
 		if s.argument() != argumentOf(unknown) {
 			distance += shapePenalty
+		}
+		if s.loosePattern().MatchString(sentence) && !meansNone(last) { // Only its values are written wrongly.
+			distance, near = 0, true
 		}
 
 		if near && distance < least {
