@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"flag"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -38,12 +37,8 @@ func TestMessages(t *testing.T) {
 	for _, file := range files {
 		name := strings.TrimSuffix(file, ".bin")
 		t.Run(name, func(t *testing.T) {
-			content, err := os.ReadFile(file)
+			content, err := steps.ReadFixture(file)
 			if err != nil {
-				t.Fatal(err)
-			}
-
-			if err := steps.CheckFixture(filepath.Join("golden", file), content); err != nil {
 				t.Fatal(err)
 			}
 

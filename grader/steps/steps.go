@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"testing/fstest"
 
@@ -66,12 +67,15 @@ func ruleFiles(c *course.Course, features string) (fs.FS, error) {
 	return files, nil
 }
 
-// CheckFixture returns the error that the grader has for the content of a .bin file, or nil.
-func CheckFixture(file string, content []byte) error {
-	if diagnostic := course.CheckFixtureBytes(file, content); diagnostic != nil {
-		return diagnostic
+// ReadFixture returns the content of a .bin file in the folder golden, which must be the working directory, or
+// the error that the grader has for that file.
+func ReadFixture(file string) ([]byte, error) {
+	name := filepath.ToSlash(file)
+	content, diagnostic := course.ReadFixture(os.DirFS("."), name, path.Join(scenario.GoldenFolder, name))
+	if diagnostic != nil {
+		return nil, diagnostic
 	}
-	return nil
+	return content, nil
 }
 
 // IsSystemFile reports whether a base name is that of a file which an operating system adds by itself,

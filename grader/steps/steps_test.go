@@ -35,8 +35,10 @@ func TestGodogAgreesWithTheGrader(t *testing.T) {
 }
 
 // The decoder of the test in golden/ would accept this version.
-func TestCheckFixture(t *testing.T) {
-	err := CheckFixture("a.bin", []byte("\xff\xff\x00\x00\x00\x00\xff\xff\xff\xff"))
+func TestReadFixture(t *testing.T) {
+	t.Chdir(gradertest.Tree{"a.bin": "\xff\xff\x00\x00\x00\x00\xff\xff\xff\xff"}.Write(t, t.TempDir()))
+
+	_, err := ReadFixture("a.bin")
 	if err == nil || !strings.Contains(err.Error(), "version at byte 0: version -1 is negative") {
 		t.Errorf("got %v", err)
 	}

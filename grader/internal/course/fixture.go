@@ -125,19 +125,11 @@ func (l *loader) readFixture(name string) (group.Request, bool) {
 
 // readRequest is like readFixture, but does not look at the .golden file.
 func (l *loader) readRequest(name string) (group.Request, bool) {
-	file := path.Join(l.golden.name, name)
-	metadata, err := fs.ReadFile(l.golden, name)
-	req := group.Request{Op: group.Decode, Metadata: metadata}
-	if err != nil {
-		l.reject(file, 0, err.Error(), "make it readable, or delete it")
-		return req, false
-	}
-
-	if diagnostic := CheckFixtureBytes(file, metadata); diagnostic != nil {
+	metadata, diagnostic := ReadFixture(l.golden, name, path.Join(l.golden.name, name))
+	if diagnostic != nil {
 		l.add(*diagnostic)
-		return req, false
 	}
-	return req, true
+	return group.Request{Op: group.Decode, Metadata: metadata}, diagnostic == nil
 }
 
 // goldenCommand returns the command that writes the .golden files.

@@ -2,6 +2,8 @@ package course
 
 import (
 	"fmt"
+	"io"
+	"io/fs"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -12,13 +14,35 @@ import (
 	"muster/grader/internal/text"
 )
 
-// CheckFixtureBytes returns a diagnostic if the content of a .bin file cannot be a test, and otherwise
+// ReadFixture returns the content of the named .bin file, or a diagnostic if that cannot be a test. shown is what
+// the diagnostic calls the file.
+func ReadFixture(golden fs.FS, name, shown string) ([]byte, *scenario.Diagnostic) {
+	content, err := readAtMost(golden, name, scenario.MaxFileSize+1)
+	if err != nil {
+		return nil, &scenario.Diagnostic{File: shown, Problem: err.Error(), Advice: "make it readable, or delete it"}
+	}
+	return content, checkFixtureBytes(shown, content)
+}
+
+func readAtMost(files fs.FS, name string, size int64) ([]byte, error) {
+	file, err := files.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, size))
+}
+
+// checkFixtureBytes returns a diagnostic if the content of a .bin file cannot be a test, and otherwise
 // nil.
-func CheckFixtureBytes(file string, content []byte) *scenario.Diagnostic {
+func checkFixtureBytes(file string, content []byte) *scenario.Diagnostic {
 	const correctThem = "correct the bytes, or delete the file and any .golden file of its name"
 
 	d := &scenario.Diagnostic{File: file}
 	switch _, err := wire.ReadHead(content); {
+	case len(content) > scenario.MaxFileSize:
+		d.Problem = fmt.Sprintf("this file is larger than %d MiB, the limit for a fixture", scenario.MaxFileSize>>20)
+		d.Advice = "save one smaller subscription in it, or delete the file and any .golden file of its name"
 	case isText(content):
 		d.Problem = "this file contains text, such as hex or base64, and not the bytes themselves"
 		d.Advice = "convert hex with xxd -r -p, or base64 with base64 -d; features/README.md shows how"
@@ -38,6 +62,9 @@ func CheckFixtureBytes(file string, content []byte) *scenario.Diagnostic {
 // isText reports whether a fixture contains text. Every real subscription has a zero byte, at least
 // in its number of topics, and text has none.
 func isText(content []byte) bool {
+	if text.IsUTF16(content) {
+		content = text.Decode(content)
+	}
 	return len(content) > 0 && utf8.Valid(content) && !slices.Contains(content, 0)
 }
 

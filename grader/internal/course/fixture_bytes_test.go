@@ -1,8 +1,10 @@
 package course_test
 
 import (
+	"io/fs"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
@@ -23,6 +25,10 @@ func TestInvalidFixture(t *testing.T) {
 	for _, c := range []struct{ content, want string }{
 		{"000000000001000161ffffffff\n", "a.bin: this file contains text"},
 		{"AAAAAAABAAFh/////w==", "a.bin: this file contains text"},
+		{"\xff\xfe0\x000\x00\r\x00\n\x00", "a.bin: this file contains text"},
+		{"\xfe\xff\x000\x000", "a.bin: this file contains text"},
+		{"\xff\xfe\x00\x00\x00\x00" + null, "version at byte 0: version -2 is negative"},
+		{oneTopic + orders + null + strings.Repeat("x", 4<<20), "a.bin: this file is larger than 4 MiB"},
 		{"", "version at byte 0: needs 2 bytes, but no bytes are left"},
 		{"\xff\xff\x00\x00\x00\x00" + null, "version at byte 0: version -1 is negative"},
 		{"\x00\x00" + null + null, "topics at byte 2: count -1 is negative"},
@@ -42,7 +48,7 @@ func TestInvalidFixture(t *testing.T) {
 
 			for _, err := range []error{describing, loading, course.CheckFixtures(from)} {
 				if err == nil || !strings.Contains(err.Error(), c.want) {
-					t.Errorf("% x: got %v, want %s", c.content, err, c.want)
+					t.Errorf("% .30x: got %v, want %s", c.content, err, c.want)
 				}
 			}
 		}
@@ -60,8 +66,32 @@ func TestFixtureInFolderIsChecked(t *testing.T) {
 func TestFixtureMayEndInAnything(t *testing.T) {
 	const head = "\x00\x01" + "\x00\x00\x00\x00" + "\xff\xff\xff\xff"
 	for _, rest := range []string{"", "\x00", "\x00\x00\x00\x01" + "\x00\x01\xe9" + "\x00\x00\x00\x00"} {
-		if diagnostic := course.CheckFixtureBytes("a.bin", []byte(head+rest)); diagnostic != nil {
+		golden := fstest.MapFS{"a.bin": {Data: []byte(head + rest)}}
+		if _, diagnostic := course.ReadFixture(golden, "a.bin", "a.bin"); diagnostic != nil {
 			t.Errorf("% x: %v", rest, diagnostic)
 		}
+	}
+}
+
+// endless is a folder in which each file has zeros without end.
+type endless struct{ fs.File }
+
+func (endless) Open(string) (fs.File, error) { return endless{}, nil }
+func (endless) Close() error                 { return nil }
+
+func (endless) Read(b []byte) (int, error) {
+	clear(b)
+	return len(b), nil
+}
+
+func TestLimitOfAFixture(t *testing.T) {
+	atLimit := fstest.MapFS{"a.bin": {Data: make([]byte, 4<<20)}}
+	if content, diagnostic := course.ReadFixture(atLimit, "a.bin", "a.bin"); diagnostic != nil || len(content) != 4<<20 {
+		t.Errorf("got %d bytes, and %v", len(content), diagnostic)
+	}
+
+	_, diagnostic := course.ReadFixture(endless{}, "a.bin", "a.bin")
+	if diagnostic == nil || !strings.Contains(diagnostic.Problem, "larger than 4 MiB") {
+		t.Errorf("got %v", diagnostic)
 	}
 }

@@ -20,6 +20,9 @@ type limits struct {
 	sources bool
 }
 
+// MaxFileSize limits the size of a course's feature files and fixtures, in bytes.
+const MaxFileSize = 4 << 20
+
 // itemSize is the fixed cost, in bytes, of a step, a table cell, a name or a partition. The length
 // of its text is counted separately.
 const itemSize = 64
@@ -27,7 +30,7 @@ const itemSize = 64
 var (
 	// courseLimits are generous, and only catch typos, such as a number with too many zeros.
 	courseLimits = limits{
-		file:      4 << 20,
+		file:      MaxFileSize,
 		scenarios: 10_000,
 		expanded:  32 << 20,
 		scenario:  16 << 20,
