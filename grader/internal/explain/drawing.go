@@ -247,11 +247,16 @@ func memberMarks(req group.Request) map[string]string {
 	return marks
 }
 
-// displayName escapes and shortens a member id or a topic name for display. An empty name is shown as
-// a pair of quotes.
+// displayName escapes and shortens a member id or a topic name for display. A name gets quotes if it is
+// empty, or has a space at an end.
 func displayName(s string) string {
 	const maxWidth = 40
-	return cmp.Or(text.TruncateMiddle(text.EscapeLine(s), maxWidth), `""`)
+
+	shown := text.TruncateMiddle(text.EscapeLine(s), maxWidth)
+	if shown == "" || shown != strings.TrimSpace(shown) {
+		return `"` + shown + `"`
+	}
+	return shown
 }
 
 func describeMember(op group.Op, m group.Member) string {

@@ -106,3 +106,14 @@ func TestEveryRequestCanBeWorkedOut(t *testing.T) {
 		}
 	}
 }
+
+// Without quotes, a reader could not tell these topics apart.
+func TestNameWithASpaceAtItsEndHasQuotes(t *testing.T) {
+	member := group.Member{ID: "c1", Topics: []string{"a", "a "}}
+	req := group.Request{Op: group.Assign, Members: []group.Member{member}}
+
+	drawing := NewDrawing(counterexample.New(req, group.Answer{Assignment: group.Assignment{}}))
+	if got := drawing.Members[0].About; got != `subscribes to topics a, "a "` {
+		t.Errorf("c1 %s", got)
+	}
+}
