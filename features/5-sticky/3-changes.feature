@@ -90,3 +90,21 @@ Feature: What is not true any more
       | bob    | 0 |      |
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
+
+  # A program that stops at the first topic that is gone moves the rest, in whatever order it takes the topics.
+  Scenario: A member keeps what is still true, although the rest is not
+    Given topic "m" has 5 partitions
+    And member "ann" subscribes to "m"
+    And member "bob" subscribes to "m"
+    And member "cat" subscribes to "m"
+    And member "dan" subscribes to "m"
+    And member "eve" subscribes to "m"
+    And the members had these partitions before
+      | member | a | b | m | y | z |
+      | ann    | 0 | 0 | 4 | 0 | 0 |
+      | bob    | 1 | 1 | 3 | 1 | 1 |
+      | cat    | 2 | 2 | 2 | 2 | 2 |
+      | dan    | 3 | 3 | 1 | 3 | 3 |
+      | eve    | 4 | 4 | 0 | 4 | 4 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules

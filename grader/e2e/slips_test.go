@@ -51,6 +51,19 @@ func TestScenariosCatchSlips(t *testing.T) {
 			gradertest.Edit{Old: byInstanceID, New: "return compareStrings(*a.InstanceID+a.ID, *b.InstanceID+b.ID)"},
 			static,
 		},
+		"both ids with a hyphen between them": {
+			gradertest.Edit{
+				Old: byInstanceID, New: `return compareStrings(*a.InstanceID+"-"+a.ID, *b.InstanceID+"-"+b.ID)`,
+			},
+			static,
+		},
+		"a second sort that is not stable": {
+			gradertest.After("slices.SortedFunc(slices.Values(members), compareMembers)\n", sortsTwice), static[:1],
+		},
+		"keeping stops at a topic that is gone": {
+			gradertest.After("	// First, everybody keeps what they had, if they still want it.\n", stopsKeeping),
+			[]string{"What is not true any more"},
+		},
 		"each giver gives once in a pass": {
 			gradertest.Edit{Old: "for s.moveOne(all) {\n", New: givesInPasses},
 			[]string{"Partitions stay where they are"},
@@ -72,6 +85,19 @@ func TestScenariosCatchSlips(t *testing.T) {
 		})
 	}
 }
+
+// sortsTwice sorts the members by id, and then only by their instance ids.
+const sortsTwice = `slices.SortFunc(sorted, func(a, b Member) int { return compareStrings(a.ID, b.ID) })
+slices.SortFunc(sorted, func(a, b Member) int { a.ID, b.ID = "", ""; return compareMembers(a, b) })`
+
+// stopsKeeping forgets all that a member had, from its first topic that nobody wants.
+const stopsKeeping = `for _, had := range before {
+	for topic := range had {
+		for later := range had {
+			if s.subscribers[topic] == nil && later > topic { delete(had, later) }
+		}
+	}
+}`
 
 // givesInPasses sorts the members by their load, and lets each give one partition before it sorts them again.
 const givesInPasses = `for moved := true; moved; {

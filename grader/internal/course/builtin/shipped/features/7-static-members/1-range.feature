@@ -65,10 +65,8 @@ Feature: Static members in range
       | c2     | 0      |
       | c1     | 1      |
 
+  # A comparison must put the static member first on either side, and take the instance id alone, as text.
   Scenario: Static members arrive before, between and after the others
-    A static member comes before any other, whichever of the two arrives first. Its instance id alone
-    counts, as text: "i-1", "i-10", "i-2".
-
     Given topic "orders" has 5 partitions
     And static member "eve" with instance id "i-10" subscribes to "orders"
     And member "bob" subscribes to "orders"
@@ -83,3 +81,38 @@ Feature: Static members in range
       | cat    | 2      |
       | ann    | 3      |
       | bob    | 4      |
+
+  # A key that joins both ids, or that has "z" in place of a missing instance id, gives another order.
+  Scenario: One instance id begins with another
+    Given topic "orders" has 3 partitions
+    And member "ann" subscribes to "orders"
+    And static member "bob" with instance id "zzzz-1" subscribes to "orders"
+    And static member "cat" with instance id "zzzz" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | cat    | 0      |
+      | bob    | 1      |
+      | ann    | 2      |
+
+  # A second sort that only puts static members first must be stable. Go's sort.Slice is so for up to 12 members.
+  Scenario: One static member among many others
+    Given topic "orders" has 13 partitions
+    And 12 members "m-01" to "m-12" subscribe to "orders"
+    And static member "zoe" with instance id "i-1" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | zoe    | 0      |
+      | m-01   | 1      |
+      | m-02   | 2      |
+      | m-03   | 3      |
+      | m-04   | 4      |
+      | m-05   | 5      |
+      | m-06   | 6      |
+      | m-07   | 7      |
+      | m-08   | 8      |
+      | m-09   | 9      |
+      | m-10   | 10     |
+      | m-11   | 11     |
+      | m-12   | 12     |
