@@ -78,7 +78,7 @@ func (s *Store) Lock() error {
 	}
 
 	closeToOthers(s.path(summary.StudentsFolder))
-	if s.hasOnlyResults(ignoreFile, QuizFolder) {
+	if s.hasOnlyResults() {
 		closeToOthers(s.Dir)
 	}
 	return nil
@@ -181,12 +181,11 @@ func (s Store) hideFromGit(isFirstRun bool) error {
 	return report.SaveBytes(s.path(ignoreFile), fmt.Append(rules, heading, patterns, "\n"))
 }
 
-// hasOnlyResults reports whether the folder has no other file, such as a .gitignore. After the first run, the
-// names in more count as results too.
-func (s Store) hasOnlyResults(more ...string) bool {
+// hasOnlyResults reports whether the folder has no other file.
+func (s Store) hasOnlyResults() bool {
 	results := beforeResults
-	if s.isUsed() { // Otherwise even a seed.txt may be the user's.
-		results = slices.Concat(results, resultNames, more)
+	if s.isUsed() { // Otherwise even a seed.txt or a .gitignore may be the user's.
+		results = slices.Concat(results, resultNames, []string{ignoreFile, QuizFolder})
 	}
 
 	entries, err := os.ReadDir(s.Dir)

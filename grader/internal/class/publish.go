@@ -109,12 +109,14 @@ func (p *Plan) writeStudent(u export.Upload, r record) error {
 	m, standing := p.run.Manifest, p.scores.StandingOf(u.Name)
 
 	shown := *r.Disclosed(m.Disclose())
-	if shown.Verdict == report.NotGraded && standing.IsByHand {
+	if shown.Verdict == report.NotGraded && standing.IsByHand && !standing.LacksMember {
 		shown = *report.AfterSet(&shown)
 	}
 	shown.InClass, shown.Exercise = true, m.Exercise
 	shown.InGradebook, shown.GradebookDiffers = standing.Words, standing.DiffersFromTests
-	shown.Adjustments = standing.Steps
+	if !standing.LacksMember {
+		shown.Adjustments = standing.Steps
+	}
 
 	writePage, writeNote := report.WriteHTML, report.WriteNote
 	if standing.HasWithheld {

@@ -48,21 +48,21 @@ func (r *Register) hasLeft(upload string) bool {
 	return slices.ContainsFunc(r.ofUpload[upload], func(s *Student) bool { return s.HasLeft })
 }
 
-// incompleteTeams marks the uploads of the teams that have a member with a row, and a known one without. The
-// download may merely be filtered, and the platform then still gives that member the team's page.
-func (r *Register) incompleteTeams() map[string]bool {
-	isIncomplete := map[string]bool{}
+// uploadsLackingMembers returns the value for Register.lacksMember. An earlier download or the export may name
+// such a member. This download may merely be filtered, and the platform then still gives them the team's page.
+func (r *Register) uploadsLackingMembers() map[string]bool {
+	lacksMember := map[string]bool{}
 	for _, s := range r.students {
 		if s.HasLeft && s.Upload == "" {
-			isIncomplete[r.lastUploadOf(s)] = true
+			lacksMember[r.lastUploadOf(s)] = true
 		}
 	}
 	for _, u := range r.Uploads {
 		if len(u.Students) > len(r.ofUpload[u.Name]) {
-			isIncomplete[u.Name] = true
+			lacksMember[u.Name] = true
 		}
 	}
-	return isIncomplete
+	return lacksMember
 }
 
 // accountForLeft enters who has left, and the other uploads that have no row.

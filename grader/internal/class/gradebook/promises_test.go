@@ -325,9 +325,8 @@ func (m *term) hadOnThisScale(id int, score float64) bool {
 // checkReturn checks that nobody loses by changes of the maximum and the course that are undone, whatever
 // the programs earn meanwhile. That also holds for the scores that come back when the rows are deleted.
 //
-// One term is exempt. If a file is not imported and the site then rescales, its new scores can round to the old
-// ones. The download is then the same as if the file was imported, and a person has set back the one cell that
-// differs. That cell must stay, and be listed.
+// Two cells are exempt. One has the score of a deleted row and no program, and so nothing to compare with. The
+// other is listed as skipped after a file of which isMostlyRounding is true.
 func (m *term) checkReturn() {
 	unchanged := m.fork()
 	before := unchanged.settle()
@@ -342,17 +341,16 @@ func (m *term) checkReturn() {
 		}
 		m.setMaximum(c)
 		m.regrade()
-		if m.run(Permissions{}); m.chance("import") {
+		if plan := m.run(Permissions{}); m.chance("import") {
 			m.upload(0)
-		} else {
-			mayLookImported = rescales
+		} else if rescales && m.isMostlyRounding(plan) {
+			mayLookImported = true
 		}
 	}
 	m.setMaximum(change{maximum: unchanged.site.maximum, worth: unchanged.worth, rescales: rescales})
 	m.rows, m.earned = unchanged.rows, unchanged.earned
 
 	for range 2 {
-		// An orphaned cell has no score of its own to compare with.
 		orphaned, skipped := unchanged.settle().Outcome.Orphaned, m.settle().Outcome.Skipped
 		for _, id := range m.present() {
 			isMusters := before.StandingOf(nameOf(id)).Tags == nil
@@ -365,6 +363,23 @@ func (m *term) checkReturn() {
 		}
 		m.rows, unchanged.rows = nil, nil
 	}
+}
+
+// isMostlyRounding reports whether at least half of a plan's new scores differ from their cells only by rounding.
+// If its file is not imported and the site rescales, these can become equal. The download is then the same as if
+// the file was imported, and a person has set back the other cells. Those must stay, and be listed.
+func (m *term) isMostlyRounding(plan *Plan) bool {
+	changed, near := 0, 0
+	for _, id := range m.present() {
+		cell := valueOf(plan.StandingOf(nameOf(id)).Cell)
+		if score, ok := cell.number(); ok && cell != value(m.site.cell(id)) {
+			changed++
+			if isNear(score, m.site.scores[id]) {
+				near++
+			}
+		}
+	}
+	return near > 0 && 2*near >= changed
 }
 
 // checkOffers checks that an offered row changes its cell, and that everybody else is named.

@@ -46,7 +46,7 @@ type Register struct {
 	// unused has the adjustments of students who have left.
 	unused []Adjustment
 
-	// lacksMember is the result of incompleteTeams.
+	// lacksMember marks the uploads of the teams with a known member who has no row.
 	lacksMember map[string]bool
 
 	// isWithheld is keyed by the names of the uploads. withheldBy is pastAdjustments.Withheld for the next run.
@@ -70,7 +70,7 @@ func NewRegister(c Class, adjustments []Adjustment) (*Register, error) {
 	}
 	r.students = listStudents(slices.Concat(rows, c.whoHasLeft(rows)), c.Uploads, c.Book == nil)
 	r.directory = newDirectory(r.students)
-	r.lacksMember = r.incompleteTeams()
+	r.lacksMember = r.uploadsLackingMembers()
 
 	if c.Book != nil && c.Book.worksheet != nil {
 		r.addTeamNumbers()

@@ -39,6 +39,10 @@ type Standing struct {
 
 	// HasLeft is true if the gradebook no longer has their rows.
 	HasLeft bool `json:"left,omitempty"`
+
+	// LacksMember is true if a known member of their team has no row. Words then has only what the program
+	// earns, and the other fields are not for their page.
+	LacksMember bool `json:"-"`
 }
 
 // StandingOf returns the standing of the students of an upload.
@@ -52,6 +56,7 @@ func (p *Plan) StandingOf(upload string) Standing {
 	shared := Standing{
 		Cell: p.cellAfter(first), Steps: p.stepsOf(first), HasLeft: p.register.hasLeft(upload),
 		IsByHand: p.isByHand(upload), IsWithheld: true, HasWithheld: p.register.isWithheld[upload],
+		LacksMember: p.register.lacksMember[upload],
 	}
 	if shared.HasWithheld {
 		shared.Tags = []string{explanations[withheld].tag}
@@ -78,10 +83,9 @@ func (p *Plan) StandingOf(upload string) Standing {
 		shared.Steps = nil
 	}
 
-	// Nothing is known to be the same for a member without a row, so the page has only what the program earns.
 	onPage := shared
-	if p.register.lacksMember[upload] {
-		onPage.Cell, onPage.Steps, shared.Steps, haveSameSteps = "", nil, nil, false
+	if shared.LacksMember { // Nothing is known to be the same for that member.
+		onPage.Cell, onPage.Steps, haveSameSteps = "", nil, false
 	}
 	shared.Words = p.wordsFor(first, onPage, haveSameSteps)
 

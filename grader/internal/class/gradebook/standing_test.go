@@ -170,7 +170,7 @@ func TestTeamWithAMemberWhoNeverHadARow(t *testing.T) {
 	options := Options{ID: "id", Grade: "lab", Maximum: 100}
 
 	plan := run{rows: "1,add,2,ill\n"}.fill(t, "id,lab\n1,\n", options, class, points{"Red": 80})
-	if got := plan.StandingOf("Red"); got.Words != "Your program earns 80 of 100 points." || got.Steps != nil {
+	if got := plan.StandingOf("Red"); got.Words != "Your program earns 80 of 100 points." || !got.LacksMember {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -47,7 +47,7 @@ func (e Entry) cellInWords() string {
 	case e.CellsDiffer:
 		return "The members have different scores. "
 	case e.Cell != "":
-		return "The score is " + text.EscapeLine(e.Cell) + ". "
+		return "The gradebook has " + text.EscapeLine(e.Cell) + ". "
 	}
 	return ""
 }

@@ -6,7 +6,8 @@ import (
 
 // whoTakesAndGives is the hint for an unneeded move in sticky. It does not fit cooperative-sticky, where
 // the usual cause is that too much is revoked.
-const whoTakesAndGives = "A free or moved partition goes to the member with the fewest, and the one with the most gives."
+const whoTakesAndGives = "A free or moved partition goes to the subscriber with the fewest, " +
+	"and the one with the most gives."
 
 // stickyMistakes has one mistake for each invariant. A sticky request has many correct answers, so
 // these mistakes are recognised by the invariant that they break, not by predicting exact answers.
@@ -42,7 +43,7 @@ var stickyMistakes = []Mistake{
 		Ops:      inCooperative,
 		Title:    "You give a partition away while its owner still reads it",
 		What:     "A partition that has to move belongs to nobody for one round, until its owner has revoked it.",
-		Hint:     `If you do that already, check that your sticky code leaves "before" unchanged.`,
+		Hint:     `If you hold it back already, check that your sticky code leaves "before" unchanged.`,
 		Variants: []reference.Knobs{{MovesAtOnce: true}},
 		Breaks:   reference.Free,
 	},

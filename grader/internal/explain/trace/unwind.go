@@ -86,5 +86,6 @@ func (r *recording) markResumed() {
 
 // yields reports whether a visit leaves a generator suspended.
 func (v Visit) yields() bool {
-	return !v.isInterrupted && slices.Contains(slices.Collect(words(v.Code)), "yield")
+	hasGenerators := path.Ext(v.File) != ".go" && path.Ext(v.File) != ".java"
+	return hasGenerators && !v.isInterrupted && slices.Contains(slices.Collect(words(v.Code)), "yield")
 }

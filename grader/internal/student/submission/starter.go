@@ -311,7 +311,7 @@ func (l Language) WithoutComments(source []byte) []byte {
 	return codeOf(l.MainFile(), source[:min(len(source), maxSource)])
 }
 
-var readsInstanceID = regexp.MustCompile(`(?i)(\.|::|[{,] ?)instance_?id`)
+var readsInstanceID = regexp.MustCompile(`(?i)(\.|::|[{,] ?|[[(]["'])(group_?)?instance_?id`)
 
 // ReadsInstanceID reports whether the code in some files reads a member's instance id.
 func (l Language) ReadsInstanceID(files Files) bool {

@@ -23,3 +23,12 @@ func TestReadsInstanceID(t *testing.T) {
 		}
 	}
 }
+
+// A main file of the student's own reads the field under its name in the request.
+func TestReadsGroupInstanceID(t *testing.T) {
+	for _, code := range []string{`m.groupInstanceId`, `m["groupInstanceId"]`, `m.get('groupInstanceId')`} {
+		if !Python.ReadsInstanceID(Files{"main.py": []byte(code)}) {
+			t.Errorf("%s reads no instance id", code)
+		}
+	}
+}
