@@ -60,6 +60,7 @@ const (
 //   - Deleting an adjustment undoes it. But once a download has shown Muster's score in the place of a
 //     platform's 0, that 0 does not replace a program's points.
 //   - A mistaken run raises nobody: a regrade keeps only a score that has changed the cell, as a download shows.
+//     The exception is a score that the cell has already, and would otherwise lose; see stay.
 //   - A new maximum neither rewards nor punishes; see base.factorTo.
 //   - If the maximum and the course both return, nobody has less than then, unless a run was allowed to lower.
 //   - A new download and an import end at the score that is due, or else the reason says why not.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"muster/grader/internal/class/export"
 )
 
 // whoHasLeft returns the students whose row an earlier download had, and that of this run lacks. rows has the
@@ -57,8 +59,13 @@ func (r *Register) uploadsLackingMembers() map[string]bool {
 			lacksMember[r.lastUploadOf(s)] = true
 		}
 	}
+
+	// A member who has other work, or who has left, is in the directory.
+	isUnknown := func(owner export.Student) bool {
+		return r.meanings[nameKey(owner.ID)] == nil && r.meanings[nameKey(owner.Email)] == nil
+	}
 	for _, u := range r.Uploads {
-		if len(u.Students) > len(r.ofUpload[u.Name]) {
+		if len(u.Students) > len(r.ofUpload[u.Name]) && slices.ContainsFunc(u.Students, isUnknown) {
 			lacksMember[u.Name] = true
 		}
 	}

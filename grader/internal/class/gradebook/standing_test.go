@@ -173,6 +173,13 @@ func TestTeamWithAMemberWhoNeverHadARow(t *testing.T) {
 	if got := plan.StandingOf("Red"); got.Words != "Your program earns 80 of 100 points." || !got.LacksMember {
 		t.Errorf("got %+v", got)
 	}
+
+	// With a row and later work of his own, Bob is not missing from the team.
+	class.Uploads = append(class.Uploads, export.Upload{Name: "Bob", Students: team.Students[1:]})
+	plan = run{rows: "1,add,2,ill\n"}.fill(t, "id,lab\n1,\n2,\n", options, class, points{"Red": 80, "Bob": 50})
+	if got := plan.StandingOf("Red"); got.Words != "Your score is 82 of 100 points." {
+		t.Errorf("got %+v", got)
+	}
 }
 
 // Eve's cell has lost its set, Bob has handed in nothing, and Cem has no row.

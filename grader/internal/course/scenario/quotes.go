@@ -84,9 +84,9 @@ func quoteList(list string) string {
 	return strings.Join(names, ", ")
 }
 
-// plainName matches a name of the characters that Kafka allows, with any quotes. At its ends, a dot or a hyphen
-// is more likely to be punctuation.
-var plainName = regexp.MustCompile(`^["']?\w(?:[\w.-]*\w)?["']?$`)
+// plainName matches a name of the characters that Kafka allows, or a pattern for fixtures, with any quotes. At the
+// ends of a name, a dot or a hyphen is more likely to be punctuation.
+var plainName = regexp.MustCompile(`^["']?(?:\w(?:[\w.-]*\w)?|golden/[\w./*-]+\.bin)["']?$`)
 
 // quoteName is like quoteValue, but leaves a word as it is if quotes might change its meaning, as with
 // [orders] or null.

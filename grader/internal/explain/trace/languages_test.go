@@ -10,7 +10,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 const pythonDecoder = `calls = 0
@@ -779,40 +781,52 @@ module.exports = { decodeSubscription };
 `, "1 3 8 12 13 9 3 4 12 13! 10! 6")
 }
 
-// The generator has begun in an earlier statement, and runs dry in the one that throws.
-func TestCallerThrowsAfterItResumesAGenerator(t *testing.T) {
+// checkCrashSteps is like checkSteps for a decoder that crashes.
+func checkCrashSteps(t *testing.T, file, source, want string) {
+	t.Helper()
+	crash := group.Answer{Fault: &group.Fault{Kind: group.Exited}, Place: text.Place{File: file, Line: 1}}
+	compareSteps(t, traceWithAnswer(t, gradertest.Tree{file: source}, crash), want)
+}
+
+// The generator has begun in an earlier statement, and runs dry in the one that crashes.
+func TestCrashComesAfterTheGeneratorThatItResumes(t *testing.T) {
 	t.Parallel()
-	checkSteps(t, "decode.py", `def decode_subscription(b):
+	checkCrashSteps(t, "decode.py", `def decode_subscription(b):
     source = numbers(b)
     first = next(source)
-    try:
-        rest = [next(source) for _ in range(2)]
-    except StopIteration:
-        return 0, [], None
+    rest = take(source, 2)
+def take(source, k):
+    return [next(source) for _ in range(k)]
 def numbers(b):
     for n in b:
         yield n
     done = True
-`, "1 2 8 9 10 3 9 10 11 5! 7")
+`, "1 2 7 8 9 3 5 8 9 10 6! 4!")
 
-	checkSteps(t, "decode.js", `function decodeSubscription(b) {
+	checkCrashSteps(t, "decode.js", `function decodeSubscription(b) {
   const source = numbers(b);
-  try {
-    for (;;)
-      source.next().value.toFixed();
-  } catch {}
-  return { version: 0, topics: [], userData: null };
+  for (;;)
+    source.next().value.toFixed();
 }
 function* numbers(b) {
   yield b[0];
   b.done = true;
 }
 module.exports = { decodeSubscription };
-`, "1 2 4 9 10 5 4 11 5! 7")
+`, "1 2 3 6 7 4 3 8 4!")
 }
 
-// The loop resumes the generator, and not the statement that has thrown.
-func TestLoopResumesAGeneratorAfterAThrow(t *testing.T) {
+func TestCrashComesAfterACallWithoutAReturn(t *testing.T) {
+	t.Parallel()
+	checkCrashSteps(t, "decode.py", `def decode_subscription(b):
+    n = first(b) + 1
+def first(b):
+    n = b[0]
+`, "1 3 4 2!")
+}
+
+// The loop resumes the generator or calls the callback, and not the statement that has thrown.
+func TestLoopGoesOnAfterAnEmptyCatchBlock(t *testing.T) {
 	t.Parallel()
 	checkSteps(t, "decode.py", `def decode_subscription(b):
     for n in numbers(b):
@@ -825,18 +839,17 @@ def numbers(b):
     yield b[0]
     yield b[1]
 `, "1 2 8 9 2 4! 10 2 4 7")
-}
 
-func TestCallerThrowsAfterACallWithoutAReturn(t *testing.T) {
-	t.Parallel()
-	checkSteps(t, "decode.py", `def decode_subscription(b):
-    try:
-        n = first(b) + 1
-    except TypeError:
-        return 0, [], None
-def first(b):
-    n = b[0]
-`, "1 6 7 3! 5")
+	checkSteps(t, "decode.js", `function decodeSubscription(b) {
+  [5, 0].forEach((at) => {
+    try {
+      b.readInt8(at);
+    } catch {}
+  });
+  return { version: 0, topics: [], userData: null };
+}
+module.exports = { decodeSubscription };
+`, "1 2 4! 2 4 7")
 }
 
 // A step never has values from after the steps that follow it.

@@ -24,6 +24,11 @@ var annotation = regexp.MustCompile(`(?m) ».*$`)
 // traceOf returns the trace of a program for the bytes 00 01. Annotations in its files are ignored.
 func traceOf(t *testing.T, files gradertest.Tree) *Trace {
 	t.Helper()
+	return traceWithAnswer(t, files, group.Answer{Subscription: &group.Subscription{}})
+}
+
+func traceWithAnswer(t *testing.T, files gradertest.Tree, got group.Answer) *Trace {
+	t.Helper()
 	plain := gradertest.Tree{}
 	for name, content := range files {
 		plain[name] = annotation.ReplaceAllString(content, "")
@@ -38,8 +43,7 @@ func traceOf(t *testing.T, files gradertest.Tree) *Trace {
 	defer program.Close()
 
 	req := group.Request{Op: group.Decode, Metadata: []byte{0, 1}}
-	c := counterexample.New(req, group.Answer{Subscription: &group.Subscription{}})
-	return Run(t.Context(), program, limits, c)
+	return Run(t.Context(), program, limits, counterexample.New(req, got))
 }
 
 // checkListing checks that a trace lists the annotated lines of a source file, with their annotations.
@@ -305,8 +309,11 @@ const answer = ` + "`" + `{"id":1,"version":0,"topics":[],"userData":null}` + "`
 // recovers from an error, and answers with version 0. In want, a ! follows each line that was interrupted.
 func checkSteps(t *testing.T, file, source, want string) {
 	t.Helper()
-	trace := traceOf(t, gradertest.Tree{file: source})
+	compareSteps(t, traceOf(t, gradertest.Tree{file: source}), want)
+}
 
+func compareSteps(t *testing.T, trace *Trace, want string) {
+	t.Helper()
 	var steps []string
 	for _, visit := range trace.Visits {
 		step := fmt.Sprint(visit.Line)

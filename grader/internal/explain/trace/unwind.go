@@ -26,14 +26,17 @@ func (r *recording) unwind(visits []Visit) {
 }
 
 // countCalled returns how many of the visits that follow an interrupted one belong to its calls. Those lie in
-// functions that have been entered or resumed since, unlike a catch block and its calls.
+// functions that have been entered since, unlike a catch block and its calls. They end with a return or a
+// throw, unlike a deferred function in Go, or the next callback after an empty catch block.
+//
+// If no catch block follows at all, the calls need no such end, and may resume a generator.
 func (r *recording) countCalled(caller Visit, later []Visit) (count int) {
 	var called []block
 	isInside := func(at text.Place) bool {
 		return slices.ContainsFunc(called, func(b block) bool { return b.contains(at) })
 	}
 
-	firstResumed := len(later)
+	hasResumed := false
 	for i, v := range later {
 		function, isEntered := r.entered(v)
 		switch {
@@ -43,20 +46,20 @@ func (r *recording) countCalled(caller Visit, later []Visit) (count int) {
 		case isEntered:
 			called = append(called, function)
 		case v.resumes != nil:
-			called = append(called, *v.resumes)
-			firstResumed = min(firstResumed, i)
-		case v.kind == recorder.Entered: // A loop goes on after an empty catch block, and has resumed its generator.
-			return min(count, firstResumed)
+			called, hasResumed = append(called, *v.resumes), true
 		default:
 			return count
 		}
 
-		// In Go, a call ends with a return or a panic, unlike a deferred function.
-		if v.isInterrupted || v.kind == recorder.Returns || path.Ext(v.File) != ".go" {
+		if !hasResumed && (v.isInterrupted || v.kind == recorder.Returns) {
 			count = i + 1
 		}
 	}
-	return count
+
+	if path.Ext(caller.File) == ".go" {
+		return count
+	}
+	return len(later)
 }
 
 // entered returns the function that begins with a visit, if there is one.
