@@ -77,20 +77,33 @@ func (s *Store) Lock() error {
 		return s.otherRun()
 	}
 
-	closeToOthers(s.path(summary.StudentsFolder))
-	if s.hasOnlyResults() {
-		closeToOthers(s.Dir)
-	}
+	s.closeResults()
 	return nil
 }
 
-// closeToOthers takes all permissions on a folder from the accounts outside its group. Tutors may rely on those of
-// the group. A folder that another account has made for the results stays as it is.
-func closeToOthers(dir string) {
+// closeResults closes the folder to other accounts. If it has other files too, only the results are closed.
+func (s Store) closeResults() {
+	if s.hasOnlyResults() {
+		closeToOthers(s.Dir)
+		return
+	}
+
+	results := s.results()
+	entries, _ := os.ReadDir(s.Dir)
+	for _, entry := range entries {
+		if entry.Name() != ignoreFile && matchesAny(results, entry.Name()) {
+			closeToOthers(s.path(entry.Name()))
+		}
+	}
+}
+
+// closeToOthers takes all permissions on a file from the accounts outside its group. Tutors may rely on those of
+// the group. What belongs to another account stays as it is.
+func closeToOthers(name string) {
 	const others = 0o007
 
-	if info, err := os.Stat(dir); err == nil {
-		_ = os.Chmod(dir, info.Mode()&^others)
+	if info, err := os.Stat(name); err == nil {
+		_ = os.Chmod(name, info.Mode()&^others)
 	}
 }
 
@@ -181,13 +194,18 @@ func (s Store) hideFromGit(isFirstRun bool) error {
 	return report.SaveBytes(s.path(ignoreFile), fmt.Append(rules, heading, patterns, "\n"))
 }
 
+// results returns the globs that match the store's own files. Before the first run, even a seed.txt or a .gitignore
+// may be the user's.
+func (s Store) results() []string {
+	if !s.isUsed() {
+		return beforeResults
+	}
+	return slices.Concat(beforeResults, resultNames, []string{ignoreFile, QuizFolder})
+}
+
 // hasOnlyResults reports whether the folder has no other file.
 func (s Store) hasOnlyResults() bool {
-	results := beforeResults
-	if s.isUsed() { // Otherwise even a seed.txt or a .gitignore may be the user's.
-		results = slices.Concat(results, resultNames, []string{ignoreFile, QuizFolder})
-	}
-
+	results := s.results()
 	entries, err := os.ReadDir(s.Dir)
 	isForeign := func(entry fs.DirEntry) bool {
 		return !matchesAny(results, entry.Name()) && !systemfile.Is(entry.Name())

@@ -126,6 +126,9 @@ func (p *Plan) writeStudent(u export.Upload, r record) error {
 	// The heading of a page names the student. A note names the upload, in a sentence about what was graded.
 	page := shown
 	page.Submission = p.run.register.NameOf(u.Name)
+	if standing.LacksMember { // The one member who is left would give the team's page their name.
+		page.Submission = u.Name
+	}
 	err := errors.Join(
 		p.run.saveReport(fileOf(u.Name, ".html"), writePage, &page),
 		p.run.saveReport(fileOf(u.Name, ".md"), writeNote, &shown))

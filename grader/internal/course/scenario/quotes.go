@@ -13,7 +13,8 @@ import (
 // Only bytes may then contain spaces. If a name could, "subscribes to no topics" would name a topic.
 const (
 	looseName  = `"[^"]*"|"?[^\s",]+"?`
-	looseNames = `(?:` + looseName + `)(?:, ?(?:` + looseName + `))*`
+	looseComma = `,? and |, ?`
+	looseNames = `(?:` + looseName + `)(?:(?:` + looseComma + `)(?:` + looseName + `))*`
 	looseBytes = `["']?[[:xdigit:]][[:xdigit:] *]*["']?`
 )
 
@@ -73,7 +74,7 @@ func quoteGroups(loose *regexp.Regexp, sentence string) string {
 }
 
 // listItem matches one name of looseNames, with the comma after it.
-var listItem = regexp.MustCompile(`(` + looseName + `)(?:, ?|$)`)
+var listItem = regexp.MustCompile(`(` + looseName + `)(?:` + looseComma + `|$)`)
 
 // quoteList puts each name of a list into quotes.
 func quoteList(list string) string {

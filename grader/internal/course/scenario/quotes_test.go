@@ -54,6 +54,7 @@ func TestQuotesAreAddedToTheAuthorsValues(t *testing.T) {
 		`* member 'null' subscribes to 'a', "'b'"`:   `Given member "null" subscribes to "a", "'b'"`,
 		`* member "Ann Lee" subscribes to clothing`:  `Given member "Ann Lee" subscribes to "clothing"`,
 		`* each subscription in golden/sub-j*.bin`:   `Given each subscription in "golden/sub-j*.bin"`,
+		`* member m subscribes to a, b and "c"`:      `Given member "m" subscribes to "a", "b", "c"`,
 		`* member m subscribes to a,b`:               `Given member "m" subscribes to "a", "b"`,
 		`* member "" subscribes to "$1", "%s", a`:    `Given member "" subscribes to "$1", "%s", "a"`,
 		`* member to subscribes to "nothing"`:        `Given member "to" subscribes to "nothing"`,
