@@ -45,7 +45,7 @@ func (t *Timeline) agreesWith(g cluster.Group) bool {
 // partition, since a wrong assignment may leave some unread.
 func (t *Timeline) followsLeader(active []MemberLane) bool {
 	d := t.LastDecision()
-	if d == nil || d.nextRound != nil || d.generation != t.State().Generation {
+	if d == nil || d.nextRound != nil || d.revokes() || d.generation != t.State().Generation {
 		return false
 	}
 
@@ -60,6 +60,23 @@ func (t *Timeline) followsLeader(active []MemberLane) bool {
 		wantedNow += countPartitions(t.topics(), m.topics)
 	}
 	return wantedThen == wantedNow
+}
+
+// revokes reports whether a cooperative member loses a partition. It then joins again, even after a wrong answer.
+func (d *Decision) revokes() bool {
+	if d.request.Op != group.Cooperative {
+		return false
+	}
+
+	for _, m := range d.request.Members {
+		for topic, partitions := range m.Owned {
+			isLost := func(p int32) bool { return !slices.Contains(d.Sent[m.ID][topic], p) }
+			if slices.ContainsFunc(partitions, isLost) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // countPartitions returns how many partitions the topics with the given names have.

@@ -111,6 +111,44 @@ func (l slowLeader) Send(ctx context.Context, req group.Request) (group.Answer, 
 	return l.fakeLeader.Send(ctx, req)
 }
 
+// swappingLeader gives the partitions of a cooperative group only to members that have not had them.
+type swappingLeader struct{ fakeLeader }
+
+func (l swappingLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if len(req.Members) == 1 {
+		return l.fakeLeader.Send(ctx, req)
+	}
+
+	first, second := req.Members[0], req.Members[1]
+	return group.Answer{Assignment: group.Assignment{first.ID: second.Owned, second.ID: first.Owned}}, nil
+}
+
+// The group is stable for a moment after each round, but one member then revokes and joins again.
+func TestBrowserGuessInEndlessRounds(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, swappingLeader{})
+	b.choose("assignor", live.CooperativeSticky)
+	b.awaitState(`now.settings.assignor == "cooperative-sticky"`)
+	b.click(".main")
+	b.settle(1)
+
+	b.askWithGuess(".main", 2, "3", "3")
+	b.await("#verdicts p", `^B joins: The group has not settled, so your guess is not judged\.$`)
+}
+
+// The program never answers for two members, so the group cannot settle.
+func TestBrowserGuessWithoutSettling(t *testing.T) {
+	t.Parallel()
+	program := slowLeader{release: make(chan struct{}, 1)}
+	program.release <- struct{}{}
+	b := openTab(t, program)
+	b.click(".main")
+	b.settle(1)
+
+	b.askWithGuess(".main", 2, "6", "3")
+	b.await("#verdicts p", `^B joins: The group has not settled, so your guess is not judged\.$`)
+}
+
 // askWithGuess is like ask, for an action that raises a question.
 func (b tab) askWithGuess(selector string, actions int, stopped, moved string) {
 	b.t.Helper()

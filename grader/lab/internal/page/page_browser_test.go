@@ -150,17 +150,29 @@ func (b tab) doubleClick(selector string) {
 	}
 }
 
+// Each click on "Add a member" counts, but the second click on another button does not.
 func TestBrowserDoubleClick(t *testing.T) {
 	t.Parallel()
 	b := openTab(t, unwritten{})
 	b.click("[name=guesses]")
-	for _, button := range []string{".main", ".main", "[aria-label='Stop A']", "[aria-label='Kill B']"} {
+	for _, button := range []string{".main", "[aria-label='Stop A']", "[aria-label='Kill B']"} {
 		b.doubleClick(button)
 		b.await("[role=alert]", "^$")
 	}
 
 	b.doubleClick(".again")
 	b.await(".before .action", "^1 A joins;2 B joins;3 A stops;4 B is killed$")
+}
+
+// The clicks come before the server has answered the first.
+func TestBrowserQuickClicksAddMembers(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, unwritten{})
+	b.click("[name=guesses]")
+	b.run(`[1, 2, 3].forEach((detail) => document.querySelector(".main")
+		.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, detail })))`)
+
+	b.await("#summary, [role=alert]", `^Every partition is read\.( [ABC] has 2[,.]){3}$`)
 }
 
 // With two topics and four members, both runs and the requests of a click fit on a laptop.

@@ -55,6 +55,9 @@ type snapshot struct {
 	Actions []live.Action `json:"actions"`
 	Waiting []string      `json:"waiting"`
 
+	// GivenUp counts the outcomes up to the last one for which the run has waited in vain.
+	GivenUp int `json:"givenUp"`
+
 	// Problem says why the last action that has begun was not possible, or is "".
 	Problem string `json:"problem"`
 }
@@ -68,6 +71,7 @@ type run struct {
 
 	replayed int          // replayed counts the steps that are taken over from an earlier run.
 	finished atomic.Int32 // finished counts the steps after which the run no longer waits.
+	givenUp  atomic.Int32 // givenUp is the number for snapshot.GivenUp.
 	problem  atomic.Value // problem is the string for snapshot.Problem.
 
 	// isFinishing makes the run end once it has played its plan. last then holds its snapshot.
@@ -132,6 +136,7 @@ func (r *run) snapshot() snapshot {
 		Timeline: r.lab.Timeline(),
 		Actions:  actionsOf(steps),
 		Waiting:  waiting,
+		GivenUp:  int(r.givenUp.Load()),
 		Problem:  problem,
 	}
 }
@@ -183,7 +188,13 @@ func (r *run) awaitEffect(ctx context.Context) {
 		if next, due, ok := r.plan.next(); ok && next.keepsPace {
 			return time.Now().After(due)
 		}
-		return r.lab.Timeline().IsSettled() || time.Now().After(settleBy)
+
+		timeline := r.lab.Timeline()
+		if time.Now().After(settleBy) {
+			r.givenUp.Store(int32(len(timeline.Outcomes)))
+			return true
+		}
+		return timeline.IsSettled()
 	})
 }
 

@@ -1,7 +1,7 @@
 // Before a member joins or leaves, the page asks the user to guess how many partitions stop and how
 // many move. Unlike a partition's new owner, both numbers can be worked out for every assignor.
 import { html } from "./lit-html.js";
-import { page, post, setGuesses, update } from "./page.js";
+import { allActions, page, post, setGuesses, update } from "./page.js";
 import { activeAfter, finalOutcome, flaw, hasWrongAnswer, isSameAction } from "./timeline.js";
 import { whyStopped } from "./words.js";
 
@@ -11,13 +11,13 @@ const title = ({ member, kind }) => `${member} ${VERBS[kind]}`;
 
 // canPredict reports whether the user can predict the result of an action. The action must add,
 // stop or kill a member, and at least one other member must be active by then.
-function canPredict({ actions }, { kind, member }) {
-  return kind in VERBS && activeAfter(actions).some((name) => name !== member);
+function canPredict({ kind, member }) {
+  return kind in VERBS && activeAfter(allActions()).some((name) => name !== member);
 }
 
 // act performs the user's action. If its result can be predicted, act first asks for a guess.
 export function act(action) {
-  if (!page.asksFirst || !canPredict(page.state.now, action)) {
+  if (!page.asksFirst || !canPredict(action)) {
     post("do", action);
     return;
   }
@@ -90,8 +90,11 @@ function whyNotJudged(run, i) {
 // been no rebalance to explain.
 function verdict(run, guess, explained) {
   const { timeline, settings } = run;
-  const outcome = finalOutcome(timeline, guess);
+  const outcome = finalOutcome(run, guess);
   if (!outcome) return "Watch the lanes until the group has settled.";
+  if (!outcome.settled && outcome === timeline.outcomes.at(-1)) {
+    return "The group has not settled, so your guess is not judged.";
+  }
 
   const reason = whyNotJudged(run, timeline.outcomes.indexOf(outcome));
   if (reason) {

@@ -4,7 +4,7 @@ import { axes } from "./axis.js";
 import { costTable, pictureBefore, runName, settingsForm } from "./compare.js";
 import { act, questionForm, verdicts } from "./guess.js";
 import { html, nothing, render } from "./lit-html.js";
-import { connect, page, setAsksFirst, update } from "./page.js";
+import { allActions, connect, page, setAsksFirst, update } from "./page.js";
 import * as lanes from "./picture.js";
 import { requests } from "./requests.js";
 import { activeMembers, decisions, isByProgram, lastBefore, lastKind, seconds } from "./timeline.js";
@@ -29,7 +29,7 @@ function sizesOf({ timeline, actions }) {
 }
 
 function controls(run, disabled) {
-  const member = NAMES[run.actions.filter(({ kind }) => kind === "add").length];
+  const member = NAMES[allActions().filter(({ kind }) => kind === "add").length];
   const addMember = (event) => {
     event.preventDefault();
     act({ kind: "add", member, static: event.target.elements.static.checked });
@@ -262,9 +262,11 @@ const outageNotice = () => html`
   <div class="card now"><p role="alert" id="outage">${page.outage}</p></div>`;
 
 // ignoreDoubleClick drops the second click of a double click on a button. After the first click,
-// the button may refer to the next member, or another button may have taken its place.
+// the button may have another meaning, or another button may have taken its place. Only "Add a member" is
+// meant to be clicked in a row, unless it has raised a question.
 function ignoreDoubleClick(event) {
-  if (event.detail < 2 || !event.target.closest("button")) return;
+  const button = event.target.closest("button");
+  if (event.detail < 2 || !button || (button.matches(".main") && !page.question)) return;
   event.preventDefault();
   event.stopPropagation();
 }

@@ -1,5 +1,5 @@
 // This module holds the state of the browser tab, and communicates with the server.
-import { finalOutcome } from "./timeline.js";
+import { finalOutcome, isSameAction } from "./timeline.js";
 
 // These items of the tab's storage outlive a reload.
 const NO_GUESSES = "noGuesses";
@@ -16,6 +16,7 @@ export const page = {
   time: null, // time is the selected moment. If it is null, the page follows the present.
   asksFirst: !sessionStorage.getItem(NO_GUESSES), // asksFirst is true if the page asks for a guess before an action.
   question: null,
+  joining: [], // joining has the actions that add a member, from their click until the server's state has them.
   guesses: JSON.parse(sessionStorage.getItem(GUESSES)) ?? [], // guesses are made by submit in guess.js.
   tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
   member: "", // member is the one whose requests the log shows. If it is "", the log shows everybody's.
@@ -29,6 +30,9 @@ export function update(changes) {
   Object.assign(page, changes);
   page.draw();
 }
+
+// allActions returns the actions of the current run, with those that add a member and are still on their way.
+export const allActions = () => [...page.state.now.actions, ...page.joining];
 
 export function setAsksFirst(asksFirst) {
   sessionStorage.setItem(NO_GUESSES, asksFirst ? "" : "yes");
@@ -56,18 +60,20 @@ async function explainOutage() {
 // awaitsVerdict reports whether a guess is about an action that has yet to have its effect.
 function awaitsVerdict(guess) {
   const run = [page.state.now, page.state.before].find((run) => run?.id === guess.runID);
-  return Boolean(run) && !finalOutcome(run.timeline, guess);
+  return Boolean(run) && !finalOutcome(run, guess);
 }
 
 // post sends a command to the server. If the server refuses it, the page shows the reason. A command
 // clears the guesses, unless one of them still awaits its verdict.
 export async function post(path, body) {
   if (!page.guesses.some(awaitsVerdict)) setGuesses([]);
-  update({ time: null, question: null, refusal: "" });
+  const joining = body.kind === "add" ? [...page.joining, body] : page.joining;
+  update({ time: null, question: null, refusal: "", joining });
   try {
     const response = await fetch(path, { method: "POST", body: JSON.stringify(body) });
-    if (!response.ok) update({ refusal: await response.text() });
+    if (!response.ok) update({ refusal: await response.text(), joining: [] });
   } catch {
+    update({ joining: [] });
     explainOutage();
   }
 }
@@ -94,8 +100,11 @@ function expectUpdate() {
 function receive(message) {
   expectUpdate();
   const state = JSON.parse(message.data);
-  const changes = { state, outage: "" };
-  if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, member: "" });
+  const hasArrived = (action) => state.now.actions.some((other) => isSameAction(other, action));
+  const changes = { state, outage: "", joining: page.joining.filter((action) => !hasArrived(action)) };
+  if (state.now.id !== page.state?.now.id) {
+    Object.assign(changes, { time: null, question: null, member: "", joining: [] });
+  }
   if (page.state && progress(state) !== progress(page.state)) changes.refusal = "";
   update(changes);
 }

@@ -29,11 +29,12 @@ export const isByProgram = ({ answer }) => answer.verdict !== "not asked";
 
 export const isSameAction = (a, b) => a.kind === b.kind && a.member === b.member;
 
-// finalOutcome returns the outcome of an action on a member, once the group has settled or the next
-// action has begun. repeats says how often the same action has come before.
-export function finalOutcome({ outcomes }, { action, repeats }) {
+// finalOutcome returns the outcome of an action on a member, once the group has settled, the lab has given
+// up waiting for that, or the next action has begun. repeats says how often the same action has come before.
+export function finalOutcome({ timeline: { outcomes }, givenUp }, { action, repeats }) {
   const outcome = outcomes.filter((other) => isSameAction(other.action, action))[repeats];
-  return outcome?.settled || outcome !== outcomes.at(-1) ? outcome : undefined;
+  const isAwaited = outcome === outcomes.at(-1) && !outcome?.settled && givenUp < outcomes.length;
+  return isAwaited ? undefined : outcome;
 }
 
 // flaw says why the figures of an action are not the cost of that action with its assignor: they rest on a
