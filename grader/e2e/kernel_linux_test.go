@@ -89,14 +89,15 @@ func TestRootWithoutCapabilities(t *testing.T) {
 	grader := gradertest.Install(t, gradertest.Shipped())
 	solution := filepath.Join(gradertest.Root(), "solution")
 
-	for _, dropped := range []string{"-all", "-setuid", "-kill"} {
+	for _, dropped := range []string{"-all", "-setuid", "-kill", "-dac_override", "-fowner"} {
 		for _, flags := range []string{"", "--untrusted", "--untrusted --unsafe", "--sandbox restricted"} {
 			args := []string{"--bounding-set", dropped, "--inh-caps", dropped, grader, "grade", "--quiet", solution}
 			cmd := exec.Command("setpriv", append(args, strings.Fields(flags)...)...)
 			output, err := cmd.CombinedOutput()
 
 			words := strings.Join(strings.Fields(string(output)), " ")
-			helps := strings.Contains(words, "as an ordinary user")
+			helps := strings.Contains(words, "as an ordinary user") &&
+				strings.Contains(words, "CHOWN, DAC_OVERRIDE, FOWNER, KILL, SETGID and SETUID")
 			misleads := strings.Contains(words, "Landlock") || strings.Contains(words, "--unsafe")
 			if cmd.ProcessState.ExitCode() != cli.ExitError || !helps || misleads {
 				t.Errorf("with %s and %q: %v\n%s", dropped, flags, err, output)

@@ -37,15 +37,17 @@ func claimUser() (uid int, release func(), err error) {
 }
 
 // CheckRoot returns an error if the grader is root, but lacks the capabilities to run a program as a user of its
-// own, and to end it. No program can run then, at any level.
+// own, to end it, and to remove its files. No program can run then, at any level.
 func CheckRoot() error {
-	const needed = 1<<unix.CAP_CHOWN | 1<<unix.CAP_SETGID | 1<<unix.CAP_SETUID | 1<<unix.CAP_KILL
+	const needed = 1<<unix.CAP_CHOWN | 1<<unix.CAP_SETGID | 1<<unix.CAP_SETUID | 1<<unix.CAP_KILL |
+		1<<unix.CAP_DAC_OVERRIDE | 1<<unix.CAP_FOWNER
 
 	var sets [2]unix.CapUserData // The first has the capabilities below 32.
 	err := unix.Capget(&unix.CapUserHeader{Version: unix.LINUX_CAPABILITY_VERSION_3}, &sets[0])
 	if err == nil && canChangeUser() && sets[0].Effective&needed != needed {
-		return errors.New("root lacks the capabilities to run a program as another user, as in a container with " +
-			"--cap-drop ALL. Run Muster as an ordinary user, which needs none. In a container, choose one with --user")
+		return errors.New("to run a program as another user, root needs the capabilities CHOWN, DAC_OVERRIDE, " +
+			"FOWNER, KILL, SETGID and SETUID. It lacks at least one, as in a container with --cap-drop ALL. " +
+			"Run Muster as an ordinary user, which needs none. In a container, choose one with --user")
 	}
 	return nil
 }
