@@ -41,7 +41,7 @@ var (
 )
 
 // ErrNotInstalled means that Java or Maven is missing.
-var ErrNotInstalled = errors.New("to run Apache Kafka, install a JDK (17 or later) and Maven")
+var ErrNotInstalled = errors.New("to run Apache Kafka, install JDK 25 and Maven 3.10")
 
 // Config describes the brokers to start.
 type Config struct {
@@ -213,7 +213,7 @@ func (k *Kafka) format(b Broker, config Config) error {
 
 	tool := k.java("kafka.tools.StorageTool", "format", "--cluster-id", clusterID, "--config", file)
 	if output, err := tool.CombinedOutput(); err != nil {
-		return fmt.Errorf("preparing broker %d (Kafka needs Java 17 or later): %w\n%s", b.ID, err, output)
+		return fmt.Errorf("preparing broker %d (use Java 25): %w\n%s", b.ID, err, output)
 	}
 	return nil
 }

@@ -7,6 +7,10 @@
   <artifactId>kafka</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
+  <description>For Java 25 and Maven 3.10.</description>
+  <properties>
+    <maven.compiler.release>25</maven.compiler.release>
+  </properties>
   <dependencies>
     <!-- This comes first, so that Maven takes its slf4j-api and not Kafka's older one. -->
     <dependency>
