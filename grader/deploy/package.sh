@@ -6,7 +6,7 @@
 #   sh package.sh tag                    prints the package's tag: Muster's version and the starters' checksum.
 set -eu
 
-version=7.3.0
+version=7.4.0
 
 packages=$(dirname "$0")/packages
 sums=muster-$version.sha256

@@ -14,7 +14,7 @@ import (
 )
 
 // Version is Muster's version number.
-const Version = "7.3.0"
+const Version = "7.4.0"
 
 // commit is the Git commit of the source, which the Makefile sets through the linker. It is empty in
 // other builds.
