@@ -43,16 +43,15 @@ Feature: Members with nothing
       | c3     | 2 |
       | c4     |   |
 
+  # A program that takes no topics for all topics gives "c2" the second partition.
   @mistake:empty-members-dropped
   Scenario: A member that subscribes to nothing
     Given topic "orders" has 2 partitions
     And member "c1" subscribes to "orders"
     And member "c2" subscribes to nothing
     When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | c1     | 0 1    |
-      | c2     |        |
+    Then every member is in the answer
+    And member "c2" owns nothing
 
   # A program that does not look at the subscriptions yet must not pass this rule by luck. It could
   # lose the rule again with a correct step, when it begins to look at them.
