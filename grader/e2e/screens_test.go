@@ -148,7 +148,8 @@ var screens = map[string]edits{
 	"cooperative-two-owners": {{
 		Old: "	return assignment, err\n",
 		New: "for _, m := range members { for topic, had := range before[m.ID] {\n" +
-			"if slices.Contains(m.Topics, topic) && len(had) > 1 { for _, owned := range assignment { owned[topic] = had } }\n" +
+			"if slices.Contains(m.Topics, topic) && len(had) > 1 {\n" +
+			"for _, owned := range assignment { owned[topic] = had } }\n" +
 			"} }\nreturn assignment, err\n",
 	}},
 }

@@ -86,11 +86,12 @@ func (endless) Read(b []byte) (int, error) {
 
 func TestLimitOfAFixture(t *testing.T) {
 	atLimit := fstest.MapFS{"a.bin": {Data: make([]byte, 4<<20)}}
-	if content, diagnostic := course.ReadFixture(atLimit, "a.bin", "a.bin"); diagnostic != nil || len(content) != 4<<20 {
+	content, diagnostic := course.ReadFixture(atLimit, "a.bin", "a.bin")
+	if diagnostic != nil || len(content) != 4<<20 {
 		t.Errorf("got %d bytes, and %v", len(content), diagnostic)
 	}
 
-	_, diagnostic := course.ReadFixture(endless{}, "a.bin", "a.bin")
+	_, diagnostic = course.ReadFixture(endless{}, "a.bin", "a.bin")
 	if diagnostic == nil || !strings.Contains(diagnostic.Problem, "larger than 4 MiB") {
 		t.Errorf("got %v", diagnostic)
 	}

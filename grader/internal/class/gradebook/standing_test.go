@@ -154,9 +154,11 @@ func TestAdjustmentOfUngradedWork(t *testing.T) {
 	class := roster(export.Moodle, fromMoodle("Ann", "1"))
 
 	for cell, want := range map[string]string{
-		",20.00,Yes": promised, "0,20.00,Yes": promised, "14,20.00,Yes": stays, ",20.00,No": stays, "EX,20.00,Yes": stays,
+		",20.00,Yes": promised, "0,20.00,Yes": promised,
+		"14,20.00,Yes": stays, ",20.00,No": stays, "EX,20.00,Yes": stays,
 	} {
-		plan := run{rows: "Ann,deduct,2,\n"}.fill(t, headings+"Participant 1,Ann,,"+cell+",-,-\n", Options{}, class, nil)
+		file := headings + "Participant 1,Ann,," + cell + ",-,-\n"
+		plan := run{rows: "Ann,deduct,2,\n"}.fill(t, file, Options{}, class, nil)
 		if got := sentences(plan.StandingOf("Ann").Steps); got != want {
 			t.Errorf("%s: got %q", cell, got)
 		}

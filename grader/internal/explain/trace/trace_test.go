@@ -130,7 +130,8 @@ func DecodeSubscription(b []byte) (Subscription, error) {
 	}
 	defer program.Close()
 
-	c := counterexample.New(group.Request{Op: group.Decode}, group.Answer{Subscription: &group.Subscription{Version: 2}})
+	got := group.Answer{Subscription: &group.Subscription{Version: 2}}
+	c := counterexample.New(group.Request{Op: group.Decode}, got)
 	trace, err := run(t.Context(), program, limits, c, time.Minute)
 	if err != nil {
 		t.Fatal(err)
