@@ -43,15 +43,18 @@ Feature: Members with nothing
       | c3     | 2 |
       | c4     |   |
 
-  # A program that takes no topics for all topics gives "c2" the second partition.
+  # A program that takes no topics for all topics gives "c3" the second partition. One that divides
+  # all topics together gives it to "c2", and has lost points for that mistake in other rules.
   @mistake:empty-members-dropped
   Scenario: A member that subscribes to nothing
     Given topic "orders" has 2 partitions
+    And topic "audit" has 0 partitions
     And member "c1" subscribes to "orders"
-    And member "c2" subscribes to nothing
+    And member "c2" subscribes to "audit"
+    And member "c3" subscribes to nothing
     When the leader assigns the partitions
     Then every member is in the answer
-    And member "c2" owns nothing
+    And member "c3" owns nothing
 
   # A program that does not look at the subscriptions yet must not pass this rule by luck. It could
   # lose the rule again with a correct step, when it begins to look at them.
